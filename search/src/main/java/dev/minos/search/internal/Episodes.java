@@ -8,6 +8,7 @@ import dev.minos.fault.internal.kind.Futility;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Chains;
 import dev.minos.scenario.internal.generate.ClusterSettings;
@@ -19,6 +20,7 @@ import dev.minos.scenario.internal.generate.Operations;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
+import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.search.internal.crash.CrashPoints;
 import java.io.IOException;
@@ -58,7 +60,10 @@ final class Episodes {
     /** Whether writes went on while the leader, or each node, was away. A measurement must then wait for a new leader. */
     private boolean leaderLingers;
 
-    private Duration startUp = Duration.ZERO;
+    /** How many nodes stopped serving at once when they were removed, while the others went on. */
+private int dispensable;
+
+private Duration startUp = Duration.ZERO;
     private int probes;
 
     /** What an episode is for. */
@@ -104,13 +109,12 @@ final class Episodes {
         this.scheduler = new Scheduler(
                 new Operations(scope.operations()),
                 combinations,
-                scope.hasCrashPoints() ? List.of(new CrashPoints(system.promises(), scope.operations())) : List.of());
+                new CrashPoints(scope.crashRules()));
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         regressions.addAll(Regressions.of(earlier, system, scope));
-        if (!system.carriesMessages()) {
-            bursts.addAll(scope.repertoire().workloads().keySet());
+        if (!system.carriesMessages() && !scope.crashRules().isAlone()) { bursts.addAll(scope.repertoire().workloads().keySet());
         }
     }
 
@@ -255,7 +259,9 @@ final class Episodes {
     /** Whether more jobs can begin: they need what the first one measures. */
     synchronized boolean isMeasured(ClusterUse first) {
         ClusterSettings settings = first.settings();
-        return !first.isOpening() || (settings != null && isMeasured(settings));
+        // A store that served without each of its nodes needs no failover time to be judged by.
+boolean servedThroughout = leaderLingers && !scope.repertoire().reportsLeader();
+return !first.isOpening() || servedThroughout || (settings != null && isMeasured(settings));
     }
 
     synchronized Duration startUp() {
@@ -358,16 +364,18 @@ final class Episodes {
 
     /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
     private void measuredWithoutStall(RunResult result) {
+Availability served = Availability.of(result);
+if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40 && served.share(Workload.WRITE, Availability.Scope.MAJORITY).percent() > 80) { dispensable++; }
         if (Elections.hasFailedOver(result) || (leaderLingers && result.conclusion() == Conclusion.VIOLATED)) {
             result.windows().forEach(window -> pace.add((window.toNanos() - window.fromNanos()) / 1_000_000 * 2 / 3));
         } else if (!leaderLingers
                 && probes >= result.scenario().nodes()
                 && system.promises().failsOver()
-                && pace.failsOver()) {
-            leaderLingers = true;
-            probes = 0;
-        }
-    }
+                && pace.failsOver()) { leaderLingers = true;
+// Of equal nodes, one stands for all.
+probes = dispensable >= probes ? probes - 1 : 0; } else if (leaderLingers && probes >= result.scenario().nodes() && pace.failsOver()) {
+// It needs no failover, so faults have nothing to outlast.
+pace.add(Generator.USUAL_FAILOVER.toMillis() / 2); } }
 
     private void tried(boolean isBorne) {
         if (isBorne) {

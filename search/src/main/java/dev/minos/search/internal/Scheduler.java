@@ -10,8 +10,8 @@ import dev.minos.scenario.internal.generate.Outages;
 import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.search.internal.crash.CrashPoints;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the time among strategies by stride scheduling. Each has a clock, which an episode
+ * Gives each strategy its {@linkplain Strategy#share share}, and the remaining time by stride scheduling.
+ * Each has a clock, which an episode
  * advances by its cost divided by the strategy's weight, and the one that is furthest behind goes next. An episode that
  * does not pass, or does not reach its situation, is a miss, and each miss in a row multiplies the cost. Belongs to one
  * thread.
@@ -35,53 +36,38 @@ final class Scheduler {
     private static final int MOST_MISSES = 3;
 
     private final List<Strategy> strategies;
-    /** They get at least half of the time, unless they keep missing. */
-    private final Strategy chains = new Chains();
-
     private final Map<Strategy, Account> accounts = new HashMap<>();
-    /** How much more time the chains have had than all others. */
-    private long lead;
 
-    private final boolean favoursChains;
-
-    private static final class Account {
+private static final class Account {
         double clock;
         /** Not yet on the clock, so that a change of the weight takes effect at once. */
         double cost = ASSUMED_MILLIS;
 
-        int misses;
-    }
+        long millis;
+int misses; }
 
-    /** @param requested by the user; the chains then have no share for certain */
-    Scheduler(Operations operations, Combinations combinations, List<Strategy> requested) {
-        strategies = new ArrayList<>(requested);
-        strategies.addAll(List.of(
-                new Outages(),
-                new SingleFaults(),
-                operations,
-                new Lag(),
-                new Bystander(),
-                chains,
-                combinations,
-                new Contention()));
-        favoursChains = requested.isEmpty();
-    }
+    Scheduler(Operations operations, Combinations combinations, CrashPoints crashPoints) {
+ strategies = List.of(new Outages(), new SingleFaults(), operations, new Lag(), new Bystander(), new Chains(), crashPoints, combinations, new Contention()); }
 
-    /** Whose turn it is, if each would get the given stage. Of equals, the first in the list goes first. */
-    Strategy peek(Function<Strategy, Stage> stages) {
-        return favoursChains
-                        && lead < 0
-                        && account(chains).misses < MOST_MISSES
-                        && chains.weight(stages.apply(chains)) > 0
-                ? chains
-                : Collections.min(strategies, Comparator.comparingDouble(one -> clock(one, stages.apply(one))));
-    }
+/** Whose turn it is, if each would get the given stage. Of equals, the first in the list goes first. */
+Strategy peek(Function<Strategy, Stage> stages) {
+  Strategy behind = Collections.max(strategies, Comparator.comparingDouble(one -> owed(one, stages.apply(one))));
+  return owed(behind, stages.apply(behind)) > 0 ? behind : Collections.min(strategies, Comparator.comparingDouble(one -> clock(one, stages.apply(one))));
+}
 
-    Strategy next(Stage stage) {
+/** The milliseconds that it lacks of its share. */
+private double owed(Strategy strategy, Stage stage) {
+  double share = strategy.weight(stage) > 0 ? strategy.share(stage) : 0;
+  if (Double.isInfinite(share)) { return share; }
+  long total = accounts.values().stream().mapToLong(account -> account.millis).sum();
+  return account(strategy).misses < MOST_MISSES ? share * total - account(strategy).millis : 0;
+}
+
+Strategy next(Stage stage) {
         Strategy next = peek(any -> stage);
         account(next).clock = clock(next, stage);
         account(next).cost = ASSUMED_MILLIS;
-        return next;
+        account(next).millis += ASSUMED_MILLIS; return next;
     }
 
     /** Infinite if it cannot run there. */
@@ -101,7 +87,7 @@ final class Scheduler {
             Account account = account(author);
             long millis = outcome.took().toMillis();
             charge(account, millis, author.ended(outcome) && outcome.hasPassed() ? 0 : account.misses + 1);
-            lead += author.equals(chains) ? millis : -millis;
+            
         }
     }
 
@@ -112,7 +98,7 @@ final class Scheduler {
 
     private static void charge(Account account, long millis, int misses) {
         account.misses = Math.min(MOST_MISSES, misses);
-        account.cost += millis * Math.pow(MISS_FACTOR, account.misses) - ASSUMED_MILLIS;
+        account.millis += millis - ASSUMED_MILLIS; account.cost += millis * Math.pow(MISS_FACTOR, account.misses) - ASSUMED_MILLIS;
     }
 
     private Account account(Strategy strategy) {

@@ -4,6 +4,7 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -16,6 +17,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.shrink.Hazards;
+import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
@@ -41,7 +43,7 @@ public final class Scope {
 
     private final List<AdminFault> operations = new ArrayList<>();
 
-    private final boolean hasCrashPoints;
+    private final Wish wish;
     private volatile Repertoire repertoire;
 
     /**
@@ -49,12 +51,12 @@ public final class Scope {
      *
      * @param excluded the families of faults that are not to be injected, each with the reason
      */
-    public record Wish(Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded) {}
+    public record Wish(Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded, boolean onlyCrashPoints) {}
 
     /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
     public Scope(SearchedSystem system, Wish wish) {
         this.system = system;
-        this.hasCrashPoints = !wish.excluded().containsKey(FaultFamily.CRASH_POINTS);
+        this.wish = wish;
         List<Integer> sizes = system.sizes();
         int largest = Collections.max(sizes);
         Map<String, WorkloadSource> workloads = new LinkedHashMap<>();
@@ -111,7 +113,12 @@ public final class Scope {
                 system.options(),
                 system.capabilities().contains(Capability.LEADER),
                 system.carriesMessages());
-    }
+String lenient = wish.excluded().get(FaultFamily.STRICT_DISK);
+if (lenient != null) { omit(FaultFamily.STRICT_DISK.text(), lenient); }
+CrashPoints points = new CrashPoints(crashRules());
+if (wish.onlyCrashPoints() && points.weight(new Generator(repertoire, 0).preview(0, Generator.Speed.assumed(Generator.USUAL_FAILOVER, Duration.ZERO), points.wish(repertoire))) == 0) {
+ throw new SearchedSystem.UnfitException("--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
+} }
 
     private static Scenario sample(WorkloadSource source, int nodes) {
         return source.draw(nodes, Generator.USUAL_FAILOVER.toMillis(), new Choices())
@@ -184,7 +191,7 @@ public final class Scope {
         return repertoire.sizes().contains(scenario.nodes())
                 && Promises.of(system.capabilities(), scenario.holdTo()).equals(system.promises())
                 && new Hazards(system.promises(), scenario.nodes()).of(scenario).isEmpty()
-                && scenario.plan().steps().stream()
+                && (crashRules().isStrict() || scenario.faults().stream().noneMatch(fault -> fault instanceof PowerFault power && power.strict())) && scenario.plan().steps().stream()
                         .allMatch(step ->
                                 verbs.contains(FaultKind.nameOf(step.fault().line())))
                 && repertoire.workloads().values().stream()
@@ -208,8 +215,7 @@ public final class Scope {
 
     /** Whether a search has tested too little unless another node has taken over from a leader. */
     boolean needsFailover() {
-        return repertoire.reportsLeader()
-                && system.promises().failsOverSafely()
+        return repertoire.reportsLeader() && system.promises().failsOverSafely()
                 && system.promises().tolerates() != 0
                 && repertoire.removal() != null
                 && hasSpare(repertoire.sizes().get(0));
@@ -222,9 +228,7 @@ public final class Scope {
                 && Elections.hasFailedOver(episode);
     }
 
-    boolean hasCrashPoints() {
-        return hasCrashPoints;
-    }
+    CrashPoints.Rules crashRules() { return new CrashPoints.Rules(system.promises(), operations, !wish.excluded().containsKey(FaultFamily.STRICT_DISK), wish.onlyCrashPoints()); }
 
     public Repertoire repertoire() {
         return repertoire;

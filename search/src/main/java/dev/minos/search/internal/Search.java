@@ -12,8 +12,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.internal.generate.Chains;
-import dev.minos.scenario.internal.generate.Combinations;
+import dev.minos.scenario.internal.generate.Contention;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
@@ -317,7 +316,8 @@ public final class Search {
     private void adaptJobs(Episodes.Next next, RunResult result) {
         Saturation load = result.conditions().saturation();
         // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
-        if (load == null || !(next.author() instanceof Chains || next.author() instanceof Combinations)) {
+        boolean isTelling = next.kind() == Episodes.Kind.MEASURING ? !scope.repertoire().reportsLeader() : next.author() != null && !(next.author() instanceof Contention);
+if (load == null || !isTelling) {
             return;
         }
         int allowed = headroom.learn(load, episodes.startUp());

@@ -20,6 +20,8 @@ import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.search.internal.crash.CrashPoints;
+import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +68,7 @@ final class SchedulerTest {
     private static List<Ran> search(long seed, long seconds, Predicate<Strategy> passes) throws IOException {
         Generator generator = new Generator(STORE, seed);
         Scheduler scheduler = new Scheduler(
-                new Operations(List.of(new AdminFault("compact", Target.Role.ONE))), new Combinations(), List.of());
+                new Operations(List.of(new AdminFault("compact", Target.Role.ONE))), new Combinations(), new CrashPoints(new CrashPoints.Rules(Promises.DEFAULT, List.of(), false, false)));
         ClusterUse use = new ClusterUse(false);
         List<Ran> all = new ArrayList<>();
         while (millis(all, Strategy.class) < seconds * 1000) {

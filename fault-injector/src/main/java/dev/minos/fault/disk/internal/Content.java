@@ -33,6 +33,9 @@ public final class Content implements AutoCloseable {
     private static final int SECTOR_BYTES = 512;
     private static final int RUN_PAGES = 64;
 
+/** Reading a preallocated log of 64 MiB to its end would keep a node down for seconds. */
+static final int SUMMED_BYTES = 4 << 20;
+
     private final Path file;
     private final FileChannel durable;
     private long durableSize;
@@ -319,11 +322,11 @@ public final class Content implements AutoCloseable {
         return first < last ? new int[] {first, last} : null;
     }
 
-    /** Of all bytes as processes see them. */
+    /** The MD5 sum of the first {@link #SUMMED_BYTES}, as processes see them. */
     public String checksum() throws IOException {
         MessageDigest sum = md5();
         ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
-        for (long at = 0; at < size; at += buffer.position()) {
+        for (long at = 0; at < Math.min(size, SUMMED_BYTES); at += buffer.position()) {
             read(at, buffer.clear());
             sum.update(buffer.array(), 0, buffer.position());
         }

@@ -22,7 +22,9 @@ public final class DiskObserver {
             try dd if=/dev/zero of="$0" bs=4096 count=1 conv=notrunc,nocreat status=none
             try dd if="$0" of=/dev/null bs=4096 count=1 status=none""";
     private static final String FSYNC = "try sync \"$0\"";
-    private static final String SUMS = "cd \"$0\" && find . -type f -exec md5sum -z {} +";
+    private static final String SUMS = """
+            cd "$0" && find . -type f ! -size +%1$dc -exec md5sum -z {} + && find . -type f -size +%1$dc -exec sh -c '
+              for file; do printf "%%.32s  %%s\\0" "$(head -c %1$d "$file" | md5sum)" "$file"; done' sh {} +""".formatted(Content.SUMMED_BYTES);
     /** A slow fsync may be given any delay, and a disk may hold much. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -71,7 +73,7 @@ public final class DiskObserver {
         throw new IOException("cannot probe the disk: " + line);
     }
 
-    /** The MD5 sum of each file under the directory, by its path there. */
+    /** The {@link Content#checksum} of each file under the directory, by its path there. */
     public static SortedMap<String, String> sums(Path directory) throws IOException {
         SortedMap<String, String> sums = new TreeMap<>();
         for (String line : shell(SUMS, directory).split("\0", -1)) {

@@ -124,7 +124,7 @@ public final class SearchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Inject only these: partition, kill, pause, delay, loss, reorder, duplicate, power, disk, clock,"
-                            + " raft, membership, failpoint, admin, crash-points, damage. Default: all but the last two,"
+                            + " raft, membership, failpoint, admin, strict-disk, damage. Default: all but the last two,"
                             + " as far as the system and the machine"
                             + " support them.")
     private List<String> faults = new ArrayList<>();
@@ -142,6 +142,9 @@ public final class SearchCommand implements Callable<Integer> {
             split = ",",
             description = "Faults that the store does not promise to tolerate. Default: none.")
     private List<String> without = new ArrayList<>();
+
+@Option(names = "--crash-points", description = "Spend all the time on the steps by which the store changes its files.")
+private boolean crashPoints;
 
     @Option(
             names = {"--nodes", "--node-count"},
@@ -207,7 +210,7 @@ public final class SearchCommand implements Callable<Integer> {
         }
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         Place place = system(maelstrom);
-        Scope.Wish wish = new Scope.Wish(workloads(place, maelstrom), excluded(place));
+        Scope.Wish wish = new Scope.Wish(workloads(place, maelstrom), excluded(place), crashPoints);
         if (leastJobs > 1 && !place.isLocal() && !place.carriesMessages()) {
             throw new UsageException("--jobs needs clusters that Minos starts on this machine.");
         }
@@ -375,7 +378,7 @@ public final class SearchCommand implements Callable<Integer> {
             faults.forEach(name -> excluded.remove(family(name)));
         } else {
             excluded.put(FaultFamily.DAMAGE, "few stores promise to survive it; name it with --with");
-            excluded.put(FaultFamily.CRASH_POINTS, "name it with --with");
+            excluded.put(FaultFamily.STRICT_DISK, "few stores promise to survive it; name it with --with");
             excluded.putAll(place.carriesMessages() ? MaelstromSearch.BEYOND_THE_CONTRACT : Map.of());
         }
         with.forEach(name -> excluded.remove(family(name)));

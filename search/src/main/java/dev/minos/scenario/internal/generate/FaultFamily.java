@@ -90,9 +90,9 @@ public enum FaultFamily {
             DEGRADES.of(1, 1, FaultKind.DELAY, Shape.OTHER, "log-sync {node} {tick}")),
     /** The store's own, which {@link Operations} draws. */
     ADMIN(0),
-    /** The other families at each step by which files change. Only on request, since its disks are stricter than ext4. */
-    CRASH_POINTS(0),
-    /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
+    /** Power failures of crash points also lose changes of a directory that ext4 keeps. Only on request. */
+STRICT_DISK(0),
+/** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
     DAMAGE(
             2,
             CRASHES.of(1, 3, FaultKind.FLIP_BIT, Shape.NODE),

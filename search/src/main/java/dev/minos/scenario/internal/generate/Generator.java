@@ -63,7 +63,7 @@ public final class Generator {
             Duration restart,
             Duration margin,
             boolean failsOver) {
-        static Speed assumed(Duration failover, Duration margin) {
+        public static Speed assumed(Duration failover, Duration margin) {
             return new Speed(failover, failover, failover, failover, margin, true);
         }
 

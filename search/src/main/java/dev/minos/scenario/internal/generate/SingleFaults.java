@@ -52,7 +52,8 @@ public final class SingleFaults implements Strategy {
 
     @Override
     public boolean hasUntried(Stage stage) {
-        return untried(stage).findAny().isPresent();
+        boolean isTooSmall = stage.cluster().nodes() == 1 && stage.repertoire().sizes().size() > 1;
+return !isTooSmall && untried(stage).findAny().isPresent();
     }
 
     @Override
@@ -70,9 +71,9 @@ public final class SingleFaults implements Strategy {
         while (!isLast) {
             FaultTemplate fault = untried(stage).findFirst().orElseThrow();
             String node = stage.nodes().get(attempts(fault) % stage.cluster().nodes());
-            long unit = fault.effect() == Effect.DEGRADES ? stage.scale() : stage.failover();
+            long unit = fault.effect() == Effect.DEGRADES ? Math.max(400, stage.scale() / 2) : stage.failover();
             long hold = fault.effect() == Effect.INSTANT ? 300 : stage.choices().between(unit * 1.2, unit * 2.0);
-            When when = When.then(steps.isEmpty() ? 0 : stage.scale());
+            When when = When.then(steps.isEmpty() ? 0 : stage.scale() / 2);
             if (!stage.anytimeFaults().contains(fault)) {
                 when = when.on(Event.FILE, "fsync", 0, 3 * stage.failover());
                 node = Alias.IT;

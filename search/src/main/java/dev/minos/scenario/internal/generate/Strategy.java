@@ -13,6 +13,9 @@ import java.time.Duration;
  * of its episodes may run at once, and one that it has drawn may never run. Only {@link #draw} may make choices.
  */
 public interface Strategy {
+/** A {@link #share} that no other strategy can compete with. */
+double ALL_THE_TIME = Double.POSITIVE_INFINITY;
+
     /** @param needsFreshStart whether the nodes start anew, without data, for this episode */
     record Draft(String workload, Scenario scenario, boolean needsFreshStart) {
         public Draft timed(Duration warmUp, Duration time) {
@@ -31,7 +34,10 @@ public interface Strategy {
     /** Its claim to time on this cluster, where {@link Chains} have 10. It is 0 if it cannot run there. */
     double weight(Stage stage);
 
-    /** Whether this cluster allows something that it has never tried, which raises its weight above all others. */
+    /** The part of the whole search that it gets for certain, unless it keeps missing. */
+default double share(Stage stage) { return 0; }
+
+/** Whether this cluster allows something that it has never tried, which raises its weight above all others. */
     default boolean hasUntried(Stage stage) {
         return false;
     }

@@ -136,6 +136,19 @@ public final class Workloads {
         return with(clients, MANY_KEYS, old.timeout(), groups);
     }
 
+    /** More reads than writes, on so many keys that a single lost write is read before another replaces it. */
+    public static Scenario lasting(Scenario clients) {
+        if (!areOurRegisters(clients)) {
+            return clients;
+        }
+        int count = Math.max(3, clients.nodes());
+        List<ClientGroup> groups = List.of(
+                new ClientGroup(2 * count, 17, Map.of(OperationKind.of("write"), 5, OperationKind.of("delete"), 1)),
+                new ClientGroup(count, 53, Map.of(READ.inMode("consistent"), 1)),
+                new ClientGroup(count, 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1)));
+        return with(clients, MANY_KEYS, clients.workload().timeout(), groups);
+    }
+
     /** So few requests that a node which was away for long still gets them from a log, and none repairs another. */
     static Scenario trickling(Scenario clients) {
         if (!areOurRegisters(clients)) {

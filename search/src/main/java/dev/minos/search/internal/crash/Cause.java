@@ -4,7 +4,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.shrink.CrashRecord;
+import org.jspecify.annotations.Nullable;
 
 /** What brings a step about, the easiest to repeat first. */
 enum Cause {
@@ -13,17 +13,19 @@ enum Cause {
     RESTART,
     /** The recovery from a crash at another step. */
     CRASH_POINT,
-    OTHER;
+    /** An election, or a node that catches up. */
+    ABSENCE;
 
-    static Cause of(CrashRecord.Seen seen) {
-        FaultWindow fault = seen.cause();
+    /** @param fault the one during which the step came */
+    static Cause of(@Nullable FaultWindow fault) {
         return fault == null
                 ? LOAD
                 : switch (FaultKind.of(Fault.parse(fault.fault()))) {
                     case ADMIN, SNAPSHOT, PURGE -> OPERATION;
-                    case KILL, UNSYNC_DROP, TORN_WRITE ->
+                    case KILL, STOP, UNSYNC_DROP, TORN_WRITE ->
                         fault.evidence().containsKey(FileStep.EVIDENCE) ? CRASH_POINT : RESTART;
-                    default -> OTHER;
+                    case SLOW_FSYNC, SLOW, CLOCK -> LOAD;
+                    default -> ABSENCE;
                 };
     }
 }

@@ -13,24 +13,22 @@ import java.util.List;
 enum Crash {
     POWER,
     KILL,
-    STRICT,
     TEAR,
     ERROR;
 
     /** Those that make a difference there, the most telling first. */
     static List<Crash> at(FileStep step) {
         if (step.operation().equals("write")) {
-            return List.of(TEAR, ERROR, STRICT, KILL, POWER);
+            boolean isEmpty = step.previous().matches("(create|truncate) .*");
+            return isEmpty ? List.of(KILL, TEAR, ERROR) : List.of(TEAR, ERROR, KILL, POWER);
         }
-        return step.previous().startsWith("write ")
-                ? List.of(ERROR, TEAR, STRICT, KILL, POWER)
-                : List.of(STRICT, KILL, ERROR, POWER);
+        return step.previous().startsWith("write ") ? List.of(ERROR, POWER, TEAR, KILL) : List.of(KILL, POWER, ERROR);
     }
 
-    Fault of(Target target, long seed) {
+Fault of(Target target, long seed, boolean isStrict) {
         return switch (this) {
             case KILL -> new ProcessFault(ProcessFault.Verb.KILL, target);
-            case POWER, STRICT -> new PowerFault(PowerFault.Verb.UNSYNC_DROP, target, "**", null, this == STRICT);
+            case POWER -> new PowerFault(PowerFault.Verb.UNSYNC_DROP, target, "**", null, isStrict);
             case TEAR -> new PowerFault(PowerFault.Verb.TORN_WRITE, target, "**", seed);
             case ERROR -> new DiskTroubleFault(target, new DiskTrouble.Once());
         };

@@ -9,17 +9,19 @@ import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.shrink.CrashRecord.Seen;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds one episode of crash points. Times are in milliseconds. */
@@ -29,112 +31,153 @@ final class CrashPlan {
     /** Long enough for some writes, and too short for most compactions, which would repair the damage. */
     private static final long WRITING = 150;
 
-    private final Stage stage;
-    private final Promises promises;
-    private final List<Plan.Step> steps = new ArrayList<>();
+    
+    /** Of load without a fault, in which a store with its own settings may begin a new file or compact. */
+    private static final long SURVEY = 3_000;
 
-    CrashPlan(Stage stage, Promises promises) {
+    private static final long LONGEST_WAIT = 6_000;
+
+    private final Stage stage;
+    private final CrashPoints.Rules rules;
+    private final StepMap map;
+    private final boolean isStrict;
+    private final List<Plan.Step> steps = new ArrayList<>();
+    private final Set<Fault> rehearsed = new HashSet<>();
+    private boolean needsLoad;
+
+    CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map) {
         this.stage = stage;
-        this.promises = promises;
+        this.rules = rules;
+        this.map = map;
+        this.isStrict = rules.isStrict() && stage.choices().chance(0.6);
     }
 
     /** Those that the search and the store's promises allow. */
-    List<Crash> crashes() {
+    static List<Crash> crashes(Stage stage, Promises promises) {
+        Predicate<FaultKind> has = kind -> !stage.faults(kind).isEmpty();
+        boolean hasPower = has.test(FaultKind.UNSYNC_DROP) && promises.survives().contains(Promises.Hazard.POWER_FAILURE);
         return Stream.of(Crash.values())
                 .filter(crash -> promises.survives().contains(Promises.Hazard.CRASH)
                         && switch (crash) {
-                            case KILL -> has(FaultKind.KILL);
-                            case POWER, STRICT, TEAR -> has(FaultKind.UNSYNC_DROP);
+                            case KILL -> has.test(FaultKind.KILL);
+                            case POWER, TEAR -> hasPower;
                             // Lasting errors need a cluster, so another fault of their family stands for them.
-                            case ERROR -> has(FaultKind.SLOW_FSYNC) && has(FaultKind.UNSYNC_DROP) && mayLoseAnyNode();
+                            case ERROR -> has.test(FaultKind.SLOW_FSYNC) && hasPower && mayLoseAnyNode(stage, promises);
                         })
                 .toList();
     }
 
     /** Shows the steps of the load, of each operation, and of recovery. */
-    Strategy.Draft survey(List<AdminFault> operations) {
-        operations.stream()
-                .filter(operation -> stage.cluster().nodes() > 1 || operation.target() == Target.Role.ONE)
-                .forEach(operation -> steps.add(When.then(WRITING).inject(operation, 1)));
-        steps.add(When.then(WRITING).inject(restart(Target.Role.ALL), 1));
+    Strategy.Draft survey() {
+        long wait = stage.cluster().snapshotsOften() ? 0 : SURVEY;
+        for (AdminFault operation : rules.operations()) {
+            if (!isSingle() || operation.target() == Target.Role.ONE) {
+                steps.add(When.then(wait).inject(operation, 1));
+                steps.add(When.then(WRITING).inject(operation, 1));
+                wait = WRITING;
+            }
+        }
+        steps.add(When.then(wait).inject(restart(Target.Role.ALL), 1));
         return stage.filled(Workloads.stopping(stage.clients()), steps);
     }
 
     /** Strikes the step, lets the node write on, and makes it read its files once more. */
-    void visit(FileStep step, Crash crash, Map<FileStep, Seen> known) {
+    void visit(FileStep step, Crash crash, boolean isLast) {
         boolean isAlone = crash == Crash.ERROR
-                || stage.cluster().nodes() == 1
-                || (mayLoseAnyNode() && stage.choices().chance(0.4));
+                || isSingle()
+                || (mayLoseAnyNode(stage, rules.promises()) && stage.choices().chance(0.4));
         Target target = isAlone ? IT : Target.Role.ALL;
-        Fault fault = crash.of(target, stage.choices().between(1, 1_000_000));
-        steps.add(reach(step, known).inject(fault, crash == Crash.ERROR ? patience() : 1));
-        // A store may stop serving after an error, so it is restarted. Its page cache must go too: after a failed
-        // fsync,
-        // that shows data which the disk lacks.
-        boolean isPrompt = step.operation().equals("fsync");
-        When again = crash == Crash.ERROR ? When.instead(isPrompt ? WRITING / 5 : 2 * WRITING) : When.then(serving());
-        steps.add(again.inject(crash == Crash.STRICT ? fault : restart(target), 1));
+        Fault fault = crash.of(target, stage.choices().between(1, 1_000_000), isStrict);
+        steps.add(reach(step, true).inject(fault, crash == Crash.ERROR ? patience() : 1));
+        if (crash == Crash.ERROR) {
+            // A store may stop serving after an error, so it is restarted. Its page cache goes too, since after a
+            // failed fsync that shows data which the disk lacks.
+            steps.add(When.instead(step.operation().equals("fsync") ? WRITING / 5 : 2 * WRITING).inject(restart(IT), 1));
+        } else if (isLast || crash == Crash.TEAR) {
+            // Otherwise the next visit does this.
+            steps.add(isSingle() ? written().inject(restart(Target.Role.ALL), 1) : When.then(serving()).inject(restart(target), 1));
+        }
     }
 
     /** Adds what has brought the step about before, and returns the moment of the step. */
-    private When reach(FileStep step, Map<FileStep, Seen> known) {
-        Seen seen = known.getOrDefault(step, new Seen(step, 0, null));
-        FaultWindow fault = seen.cause();
-        Cause cause = Cause.of(seen);
-        When when = When.then(steps.isEmpty() ? 0 : serving());
-        if (fault != null && cause == Cause.CRASH_POINT) {
-            FileStep earlier = FileStep.parse(fault.evidence().getOrDefault(FileStep.EVIDENCE, ""));
-            Seen before = known.get(earlier);
-            Map<FileStep, Seen> rest = before == null || earlier.equals(step) ? Map.of() : Map.of(earlier, before);
-            steps.add(reach(earlier, rest)
-                    .inject(Fault.parse(Objects.requireNonNullElse(fault.intent(), fault.fault())), WRITING));
+    private When reach(FileStep step, boolean mayNest) {
+        FaultWindow before = map.cause(step);
+        Cause cause = Cause.of(before);
+        When when = written();
+        long limit = patience();
+        if (before != null && cause == Cause.OPERATION && rehearsed.add(again(before))) {
+            // Its second run meets the files of the first, also when a fresh cluster replays the episode.
+            steps.add(when.inject(again(before), 1));
+            when = When.then(WRITING);
+        }
+        if (before != null && cause == Cause.CRASH_POINT && mayNest) {
+            FileStep earlier = FileStep.parse(before.evidence().getOrDefault(FileStep.EVIDENCE, ""));
+            steps.add(reach(earlier, false).inject(again(before), WRITING));
             when = When.with(WRITING * 2 / 3);
-        } else if (cause == Cause.RESTART || step.previous().equals(FileStep.START)) {
-            Crash quickest = has(FaultKind.KILL) ? Crash.KILL : Crash.POWER;
-            steps.add(when.inject(quickest.of(Target.Role.ALL, 0), WRITING));
-            when = cause == Cause.OPERATION ? When.then(0) : When.with(WRITING * 2 / 3);
-        }
-        if (fault != null && cause == Cause.OPERATION) {
-            steps.add(when.inject(Fault.parse(Objects.requireNonNullElse(fault.intent(), fault.fault())), 1));
+        } else if (cause == Cause.RESTART || cause == Cause.CRASH_POINT || step.previous().equals(FileStep.START)) {
+            Crash quickest = crashes(stage, rules.promises()).contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
+            steps.add(when.inject(quickest.of(Target.Role.ALL, 0, false), WRITING));
+            when = cause == Cause.OPERATION ? written() : When.with(WRITING * 2 / 3);
+        } else if (cause == Cause.ABSENCE && mayIsolate()) {
+            Target away = stage.repertoire().reportsLeader() ? Target.Role.LEADER : Target.of(stage.nodes().get(0));
+            steps.add(when.inject(new Isolate(away), 2 * stage.failover()));
             when = When.with(0);
+            limit += 2 * stage.failover();
         }
-        return when.on(Trigger.Event.FILE, step.text(), 0, patience());
+        if (before != null && cause == Cause.OPERATION) {
+            steps.add(when.inject(again(before), 1));
+            when = When.with(0);
+        } else if (cause == Cause.LOAD) {
+            needsLoad |= map.interval(step) > 1_000;
+            limit += Math.min(LONGEST_WAIT, map.interval(step));
+        }
+        // A step of a plan waits for one event only.
+return (when.trigger() == null ? when : When.then(serving())).on(Trigger.Event.FILE, step.text(), 0, limit); }
+
+/** Once the store has taken some writes again. */
+private When written() {
+  return steps.isEmpty() || !stage.repertoire().events().contains(Trigger.Event.WRITE) ? When.then(steps.isEmpty() ? 0 : serving()) : When.then(0).on(Trigger.Event.WRITE, WRITING / 2, LONGEST_WAIT / 2 + patience());
+}
+
+    private static Fault again(FaultWindow fault) {
+        return Fault.parse(Objects.requireNonNullElse(fault.intent(), fault.fault()));
     }
 
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */
     Strategy.Draft finish() {
-        if (stage.cluster().nodes() == 3
-                && promises.failsOverSafely()
-                && promises.servesWithAnyMajority(3)
-                && has(FaultKind.ISOLATE)) {
+        if (stage.cluster().nodes() == 3 && mayIsolate()) {
             long lag = stage.failover() + WRITING;
-            steps.add(When.then(0).inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
-            steps.add(When.instead(lag).inject(new Isolate(Target.of(Alias.other(2))), lag, 20, patience()));
-            steps.add(When.with(0).inject(restart(IT), 1));
+            steps.add(When.then(stage.speed().restart().toMillis()).inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
+            steps.add(When.instead(lag).inject(restart(IT), WRITING));
+            steps.add(When.with(0).inject(new Isolate(Target.of(Alias.other(2))), lag, 20, patience()));
         }
-        return stage.draft(Workloads.filling(Workloads.stopping(stage.clients())), steps);
+        Scenario clients = Workloads.stopping(stage.clients());
+        return stage.draft(needsLoad ? Workloads.filling(clients) : Workloads.lasting(clients), steps);
     }
 
     private Fault restart(Target target) {
-        return crashes().get(0).of(target, 0);
+        return crashes(stage, rules.promises()).get(0).of(target, 0, isStrict);
     }
 
     private long serving() {
-        return WRITING
-                + (stage.repertoire().reportsLeader() && stage.cluster().nodes() > 1
-                        ? stage.speed().election().toMillis()
-                        : 0);
+        return WRITING + stage.speed().restart().toMillis() + (stage.repertoire().reportsLeader() ? stage.speed().election().toMillis() : 0);
     }
 
     private long patience() {
-        return 1_000 + 2 * stage.speed().restart().toMillis() + stage.failover();
+        return 500 + 2 * serving() + (isSingle() ? 0 : stage.failover());
     }
 
-    private boolean mayLoseAnyNode() {
+    private boolean isSingle() {
+        return stage.cluster().nodes() == 1;
+    }
+
+    private boolean mayIsolate() {
+        return rules.promises().failsOverSafely()
+                && rules.promises().servesWithAnyMajority(stage.cluster().nodes())
+                && !stage.faults(FaultKind.ISOLATE).isEmpty();
+    }
+
+    private static boolean mayLoseAnyNode(Stage stage, Promises promises) {
         return stage.cluster().nodes() == 1 || !promises.failsOver() || promises.failsOverSafely();
-    }
-
-    private boolean has(FaultKind kind) {
-        return !stage.faults(kind).isEmpty();
     }
 }

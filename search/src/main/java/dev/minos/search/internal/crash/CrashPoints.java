@@ -2,164 +2,189 @@ package dev.minos.search.internal.crash;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.scenario.internal.shrink.CrashRecord.Seen;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Learns the steps by which a store changes its files, and strikes each with each fault (after PACE, OSDI 2016). Every step
  * gets one fault before any gets a second, and rare steps come first.
  */
 public final class CrashPoints implements Strategy {
-    private static final int VISITS = 4;
-    private static final int MOST_MISSES = 2;
+    
+    private static final double SHARE = 0.3;
+    private static final int VISITS = 6;
 
-    private final Promises promises;
-    private final List<AdminFault> operations;
-    private final Map<Setup, Map<FileStep, Seen>> known = new HashMap<>();
-    private final Set<Setup> surveyed = new HashSet<>();
+    /** Each visit costs a restart or two, and an episode should end before later writes hide what the first one did. */
+    private static final long RESTARTING_MILLIS = 4_000;
+
+    private final Rules rules;
+    private final Map<Setup, StepMap> maps = new HashMap<>();
+    private final Map<Setup, Integer> drawn = new HashMap<>();
+    private final Set<Setup> working = new HashSet<>();
     private final Map<Visit, Integer> tried = new HashMap<>();
     private final Map<FileStep, Integer> visited = new HashMap<>();
+    private final Map<Plan, List<Visit>> running = new HashMap<>();
 
-    /** The others may follow only from an accident of timing, so they wait two rounds. */
-    private final Set<FileStep> regular = new HashSet<>();
-
-    /** How often each step did not come when it was awaited. */
-    private final Map<String, Integer> missed = new HashMap<>();
-
-    private int episodes;
+    /**
+     * @param isStrict whether some power failures lose what only a strict disk loses
+     * @param isAlone whether the other strategies run only where this one cannot
+     */
+    public record Rules(Promises promises, List<AdminFault> operations, boolean isStrict, boolean isAlone) {}
 
     /** What decides which steps a cluster takes. */
-    private record Setup(int nodes, boolean snapshotsOften) {
+    private record Setup(boolean isSingle, boolean snapshotsOften) {
         Setup(ClusterSettings cluster) {
-            this(cluster.nodes(), cluster.snapshotsOften());
+            this(cluster.nodes() == 1, cluster.snapshotsOften());
+        }
+
+        Setup(Scenario scenario) {
+            this(new ClusterSettings(scenario.nodes(), scenario.nodeOptions(), Set.of()));
         }
     }
 
-    private record Visit(FileStep step, Crash crash) {
-        long count(Map<FileStep, Seen> steps) {
-            return Objects.requireNonNull(steps.get(step)).count();
-        }
-    }
+    /** @param setup only of a busy step, which is tried anew in each */
+    private record Visit(FileStep step, Crash crash, @Nullable Setup setup) {}
 
-    public CrashPoints(Promises promises, List<AdminFault> operations) {
-        this.promises = promises;
-        this.operations = operations;
+    public CrashPoints(Rules rules) {
+        this.rules = rules;
     }
 
     @Override
     public double weight(Stage stage) {
         return stage.cluster().needs().contains(Need.DISK)
                         && stage.repertoire().events().contains(Trigger.Event.FILE)
-                        && !plan(stage).crashes().isEmpty()
-                ? 6
+                        && !CrashPlan.crashes(stage, rules.promises()).isEmpty()
+                ? 3
                 : 0;
     }
 
     @Override
+    public double share(Stage stage) {
+        return rules.isAlone() ? ALL_THE_TIME : hasMore(stage) ? SHARE : 0;
+    }
+
+    /** A single node has been started for this strategy, and is of little use to the others. */
+    @Override
     public boolean hasUntried(Stage stage) {
-        return !surveyed.contains(new Setup(stage.cluster()))
-                || visits(stage).anyMatch(visit -> !tried.containsKey(visit));
+        return stage.cluster().nodes() == 1 && hasMore(stage);
+    }
+
+    boolean hasMore(Stage stage) {
+        return !drawn.containsKey(new Setup(stage.cluster())) || visits(stage).anyMatch(visit -> tries(visit) == 0);
     }
 
     /** Replicas hide damage and snapshots repair it, but both have steps of their own. So the clusters take turns. */
     @Override
     public ClusterSettings.Wish wish(Repertoire repertoire) {
-        int turn = episodes / VISITS % 3;
+        int usual = repertoire.sizes().get(0);
+        boolean canBeSingle = repertoire.sizes().contains(1);
+        boolean often = repertoire.options().contains("snapshot-every");
+        Setup next = Stream.of(new Setup(canBeSingle, often), new Setup(canBeSingle, false), new Setup(usual == 1, often))
+                .filter(setup -> working.contains(setup) || drawn.getOrDefault(setup, 0) < 2)
+                .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / (setup.isSingle() ? 4 : 2)))
+                .orElse(new Setup(false, false));
         return new ClusterSettings.Wish(
-                turn == 2 ? 0 : 1,
+                next.isSingle() ? 1 : usual,
                 Set.of(Need.DISK),
-                turn == 1 ? ClusterSettings.Snapshots.ANY : ClusterSettings.Snapshots.FREQUENT);
+                next.snapshotsOften() ? ClusterSettings.Snapshots.FREQUENT : ClusterSettings.Snapshots.AS_SHIPPED);
     }
 
     @Override
     public Draft draw(Stage stage) {
-        CrashPlan plan = plan(stage);
-        episodes++;
-        if (surveyed.add(new Setup(stage.cluster())) || visits(stage).findAny().isEmpty()) {
-            return plan.survey(operations);
+        Setup setup = new Setup(stage.cluster());
+        StepMap map = map(setup);
+        CrashPlan plan = new CrashPlan(stage, rules, map);
+        boolean isFirst = drawn.merge(setup, 1, Integer::sum) == 1;
+if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAny().isEmpty()) {
+            return plan.survey();
         }
-        Map<FileStep, Seen> steps = steps(stage.cluster());
-        Comparator<Visit> order = Comparator.<Visit>comparingInt(visit -> tried.getOrDefault(visit, 0)
-                        + missed.getOrDefault(visit.step().text(), 0))
-                .thenComparingInt(
-                        visit -> visited.getOrDefault(visit.step(), 0) + (regular.contains(visit.step()) ? 0 : 2));
-        for (int i = 0; i < (stage.speed().restart().toSeconds() > 0 ? VISITS / 2 : VISITS); i++) {
-            // The most frequent steps carry the clients' writes, and must not wait for all others.
+        Comparator<Visit> order = Comparator.comparingInt(this::tries)
+                .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))
+.thenComparing(visit -> map.isVariant(visit.step()))
+// Many steps of a recovery follow only from an accident of timing.
+.thenComparing(visit -> Cause.of(map.cause(visit.step())).compareTo(Cause.OPERATION) > 0);
+        long affordable = RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
+        long count = Math.max(2, Math.min(setup.isSingle() ? VISITS : VISITS / 2, affordable));
+        List<Visit> visits = new ArrayList<>();
+        for (long left = count; left > 0; left--) {
+            // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
+            boolean isBusy = left <= (setup.snapshotsOften() ? 1 : (count + 1) / 3);
             Visit visit = visits(stage)
-                    .min(i == 1 ? order.thenComparingLong(one -> -one.count(steps)) : order)
+                    .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy).thenComparing(order))
                     .orElseThrow();
-            tried.merge(visit, 1, Integer::sum);
-            visited.merge(visit.step(), 1, Integer::sum);
-            plan.visit(visit.step(), visit.crash(), steps);
+            count(visit, 1);
+            visits.add(visit);
+            plan.visit(visit.step(), visit.crash(), left == 1);
         }
-        return plan.finish();
+        Draft draft = plan.finish();
+        running.put(draft.scenario().plan(), visits);
+        return draft;
     }
 
-    /** The rarest steps first. */
     private Stream<Visit> visits(Stage stage) {
-        List<Crash> possible = plan(stage).crashes();
-        return steps(stage.cluster()).values().stream()
-                .sorted(Comparator.comparingLong(Seen::count))
-                .map(Seen::step)
-                .filter(step -> missed.getOrDefault(step.text(), 0) < MOST_MISSES)
-                .flatMap(step ->
-                        Crash.at(step).stream().filter(possible::contains).map(crash -> new Visit(step, crash)));
+        List<Crash> possible = CrashPlan.crashes(stage, rules.promises());
+        Setup setup = new Setup(stage.cluster());
+        return map(setup).reachable().flatMap(step -> Crash.at(step).stream()
+                .filter(possible::contains)
+                .map(crash -> new Visit(step, crash, map(setup).isBusy(step) ? setup : null)));
     }
 
-    private CrashPlan plan(Stage stage) {
-        return new CrashPlan(stage, promises);
+    private int tries(Visit visit) {
+        return tried.getOrDefault(visit, 0);
     }
 
-    private Map<FileStep, Seen> steps(ClusterSettings cluster) {
-        return known.computeIfAbsent(new Setup(cluster), unused -> new LinkedHashMap<>());
+    private void count(Visit visit, int times) {
+        tried.merge(visit, times, Integer::sum);
+        visited.merge(visit.step(), times, Integer::sum);
+    }
+
+    private StepMap map(Setup setup) {
+        return maps.computeIfAbsent(setup, unused -> new StepMap());
     }
 
     @Override
     public void learn(Outcome any) throws IOException {
         CrashRecord run = CrashRecord.read(any.run());
-        int nodes = any.scenario().nodes();
-        Map<FileStep, Seen> steps =
-                steps(new ClusterSettings(nodes, any.scenario().nodeOptions(), Set.of()));
-        for (Seen seen : run.seen()) {
-            // What comes more often than nodes restart needs no crash.
-            boolean isOfLoad = Cause.of(seen) != Cause.OPERATION
-                    && seen.count() > 2L * nodes * run.faults().size();
-            if (seen.count() > 0 && (isOfLoad || Cause.of(seen) != Cause.OTHER)) {
-                if (Cause.of(seen).compareTo(Cause.RESTART) < 0
-                        || 2 * seen.count() >= run.faults().size()) {
-                    regular.add(seen.step());
+        if (run.seen().isEmpty()) {
+            return;
+        }
+        Setup setup = new Setup(any.scenario());
+        map(setup).learn(run, any.scenario().nodes(), any.took());
+        if (any.hasPassed()) {
+            working.add(setup);
+        }
+        for (Visit visit : running.getOrDefault(any.scenario().plan(), List.of())) {
+            if (run.struck().stream().noneMatch(strike -> strike.endsWith(" at " + visit.step().text()))) {
+                count(visit, -1);
+                // After a failure, it may only have lacked its turn.
+                if (any.hasPassed() || run.struck().isEmpty()) {
+                    map(setup).missed(visit.step());
                 }
-                steps.merge(
-                        seen.step(), isOfLoad ? new Seen(seen.step(), seen.count(), null) : seen, CrashPoints::merged);
             }
         }
-        any.scenario().triggers().stream()
-                .map(Trigger::argument)
-                .filter(step -> run.struck().stream().noneMatch(strike -> strike.endsWith(" at " + step)))
-                // The later ones may only have lacked their turn.
-                .findFirst()
-                .ifPresent(step -> missed.merge(step, 1, Integer::sum));
     }
 
-    private static Seen merged(Seen old, Seen fresh) {
-        Seen simpler = Cause.of(fresh).compareTo(Cause.of(old)) < 0 ? fresh : old;
-        return new Seen(old.step(), old.count() + fresh.count(), simpler.cause());
+    @Override
+    public boolean ended(Outcome own) {
+        running.remove(own.scenario().plan());
+        return map(new Setup(own.scenario())).reachable().findAny().isPresent();
     }
 }
