@@ -32,7 +32,10 @@ final class Scheduler {
     /** Charged until an episode has ended, so that other jobs turn to other strategies meanwhile. */
     private static final long ASSUMED_MILLIS = 3_000;
 
-    private static final double MISS_FACTOR = 4;
+    /** A strategy may take its share of this time in advance, and so keep a cluster that was started for it. */
+private static final long ADVANCE_MILLIS = 15_000;
+
+private static final double MISS_FACTOR = 4;
     private static final int MOST_MISSES = 3;
 
     private final List<Strategy> strategies;
@@ -60,7 +63,7 @@ private double owed(Strategy strategy, Stage stage) {
   double share = strategy.weight(stage) > 0 ? strategy.share(stage) : 0;
   if (Double.isInfinite(share)) { return share; }
   long total = accounts.values().stream().mapToLong(account -> account.millis).sum();
-  return account(strategy).misses < MOST_MISSES ? share * total - account(strategy).millis : 0;
+  return account(strategy).misses < MOST_MISSES ? share * (total + ADVANCE_MILLIS) - account(strategy).millis : 0;
 }
 
 Strategy next(Stage stage) {

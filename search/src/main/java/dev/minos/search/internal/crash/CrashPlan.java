@@ -39,13 +39,13 @@ final class CrashPlan {
 
     private final Stage stage;
     private final CrashPoints.Rules rules;
-    private final StepMap map;
+    private final StepMap map; private final List<Crash> possible;
     private final boolean isStrict;
     private final List<Plan.Step> steps = new ArrayList<>();
     private final Set<Fault> rehearsed = new HashSet<>();
     private boolean needsLoad;
 
-    CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map) {
+    CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map, List<Crash> possible) { this.possible = possible;
         this.stage = stage;
         this.rules = rules;
         this.map = map;
@@ -115,7 +115,7 @@ final class CrashPlan {
             steps.add(reach(earlier, false).inject(again(before), WRITING));
             when = When.with(WRITING * 2 / 3);
         } else if (cause == Cause.RESTART || cause == Cause.CRASH_POINT || step.previous().equals(FileStep.START)) {
-            Crash quickest = crashes(stage, rules.promises()).contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
+            Crash quickest = possible.contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
             steps.add(when.inject(quickest.of(Target.Role.ALL, 0, false), WRITING));
             when = cause == Cause.OPERATION ? written() : When.with(WRITING * 2 / 3);
         } else if (cause == Cause.ABSENCE && mayIsolate()) {
@@ -156,7 +156,7 @@ private When written() {
     }
 
     private Fault restart(Target target) {
-        return crashes(stage, rules.promises()).get(0).of(target, 0, isStrict);
+        return possible.get(0).of(target, 0, isStrict);
     }
 
     private long serving() {

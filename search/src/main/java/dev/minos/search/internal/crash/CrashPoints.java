@@ -3,6 +3,7 @@ package dev.minos.search.internal.crash;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
@@ -43,6 +44,11 @@ public final class CrashPoints implements Strategy {
     private final Map<FileStep, Integer> visited = new HashMap<>();
     private final Map<Plan, List<Visit>> running = new HashMap<>();
 
+/** A store that fails at any power failure would never get to its other steps, so such a failure suspends them. */
+private int failuresInARow;
+
+private int withoutPower;
+
     /**
      * @param isStrict whether some power failures lose what only a strict disk loses
      * @param isAlone whether the other strategies run only where this one cannot
@@ -78,7 +84,9 @@ public final class CrashPoints implements Strategy {
 
     @Override
     public double share(Stage stage) {
-        return rules.isAlone() ? ALL_THE_TIME : hasMore(stage) ? SHARE : 0;
+        // A visit costs a cluster several times as much, so the share is saved for the single node that is due.
+boolean isDue = stage.cluster().nodes() == 1 || wish(stage.repertoire()).nodes() > 1;
+return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
     }
 
     /** A single node has been started for this strategy, and is of little use to the others. */
@@ -111,7 +119,7 @@ public final class CrashPoints implements Strategy {
     public Draft draw(Stage stage) {
         Setup setup = new Setup(stage.cluster());
         StepMap map = map(setup);
-        CrashPlan plan = new CrashPlan(stage, rules, map);
+        CrashPlan plan = new CrashPlan(stage, rules, map, crashes(stage));
         boolean isFirst = drawn.merge(setup, 1, Integer::sum) == 1;
 if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAny().isEmpty()) {
             return plan.survey();
@@ -140,14 +148,19 @@ if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAn
     }
 
     private Stream<Visit> visits(Stage stage) {
-        List<Crash> possible = CrashPlan.crashes(stage, rules.promises());
+        List<Crash> possible = crashes(stage);
         Setup setup = new Setup(stage.cluster());
         return map(setup).reachable().flatMap(step -> Crash.at(step).stream()
                 .filter(possible::contains)
                 .map(crash -> new Visit(step, crash, map(setup).isBusy(step) ? setup : null)));
     }
 
-    private int tries(Visit visit) {
+    private List<Crash> crashes(Stage stage) {
+ List<Crash> all = CrashPlan.crashes(stage, rules.promises());
+ return withoutPower > 0 && all.contains(Crash.KILL) ? all.stream().filter(crash -> crash == Crash.KILL || crash == Crash.ERROR).toList() : all;
+}
+
+private int tries(Visit visit) {
         return tried.getOrDefault(visit, 0);
     }
 
@@ -168,14 +181,12 @@ if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAn
         }
         Setup setup = new Setup(any.scenario());
         map(setup).learn(run, any.scenario().nodes(), any.took());
-        if (any.hasPassed()) {
-            working.add(setup);
-        }
+        if (!run.faults().isEmpty()) { working.add(setup); }
         for (Visit visit : running.getOrDefault(any.scenario().plan(), List.of())) {
             if (run.struck().stream().noneMatch(strike -> strike.endsWith(" at " + visit.step().text()))) {
                 count(visit, -1);
                 // After a failure, it may only have lacked its turn.
-                if (any.hasPassed() || run.struck().isEmpty()) {
+                if (any.hasPassed() || run.struck().isEmpty() ) {
                     map(setup).missed(visit.step());
                 }
             }
@@ -185,6 +196,10 @@ if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAn
     @Override
     public boolean ended(Outcome own) {
         running.remove(own.scenario().plan());
+if (own.scenario().faults().stream().anyMatch(PowerFault.class::isInstance)) {
+  failuresInARow = own.hasPassed() ? 0 : failuresInARow + 1;
+  withoutPower = 4 * (failuresInARow - 1);
+} else { withoutPower--; }
         return map(new Setup(own.scenario())).reachable().findAny().isPresent();
     }
 }
