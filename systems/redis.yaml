@@ -34,5 +34,11 @@ requests:
       EVAL "return redis.call('GET', KEYS[2]) == ARGV[1] and redis.call('DEL', KEYS[1])"
       2 {key} {key}:token {version}
 
+operations:
+  rewrite:
+    # A Compose project has its own credentials.
+    compose: false
+    command: [redis-cli, -e, -h, '{host}', -p, '{redis-port}', BGREWRITEAOF]
+
 log:
   crash: ['(REDIS|VALKEY) BUG REPORT START']

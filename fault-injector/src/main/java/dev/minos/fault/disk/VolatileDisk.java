@@ -13,6 +13,7 @@ import dev.minos.fault.disk.internal.Troubles;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.system.described.internal.external.Observer;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -205,7 +206,7 @@ public final class VolatileDisk implements Disk {
 
     private Loss tear(Random random) throws IOException {
         Inode ofStep = steps.takeTorn();
-        victim = ofStep == null ? victim : ofStep;
+        victim = victim == null ? ofStep : victim;
         Content.Strike strike = ofStep == null ? Content.Strike.ONE_PAGE : Content.Strike.SECTORS_OR_APPEND;
         String torn = null;
         int files = 0;

@@ -127,7 +127,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void chainsKeepHalfOfTheTimeOnlyWhileTheyChangeLeaders() throws IOException {
+    void chainsKeepTheirShareOnlyWhileTheyChangeLeaders() throws IOException {
         assertTrue(share(search(1, 400, any -> true), Chains.class) >= 0.5);
         assertTrue(share(search(1, 400, author -> !(author instanceof Chains)), Chains.class) < 0.1);
     }

@@ -243,7 +243,7 @@ static final int SUMMED_BYTES = 4 << 20;
         }
         long victim = candidates.isEmpty() ? -1 : candidates.get(random.nextInt(candidates.size()));
         Torn torn = null;
-        Map<Long, byte[]> kept = new TreeMap<>();
+        NavigableMap<Long, byte[]> kept = new TreeMap<>();
         for (Map.Entry<Long, byte[]> page : pages.entrySet()) {
             if (page.getKey() == victim) {
                 torn = half(victim, page.getValue(), random, kept);
@@ -255,11 +255,16 @@ static final int SUMMED_BYTES = 4 << 20;
             }
         }
         applyCut();
-        if (strike == Strike.SECTORS_OR_APPEND && torn != null && torn.at() > durableSize) {
-            size = torn.at();
-            kept.keySet().removeIf(page -> page > victim);
-        }
-        for (Map.Entry<Long, byte[]> page : kept.entrySet()) {
+        if (strike != Strike.ONE_PAGE && size > durableSize) {
+// ext4 records a file's new size after the data, so what was appended has no holes.
+if (torn != null && torn.to() > durableSize) {
+  size = Math.max(durableSize, torn.at());
+  kept.tailMap(victim, false).clear();
+}
+long last = kept.isEmpty() ? -1 : kept.lastKey();
+pages.tailMap(durableSize / PAGE_BYTES).forEach((page, bytes) -> { if (page < last && !forsaken.contains(page)) { kept.putIfAbsent(page, bytes); } });
+}
+for (Map.Entry<Long, byte[]> page : kept.entrySet()) {
             long offset = page.getKey() * PAGE_BYTES;
             int length = (int) Math.min(PAGE_BYTES, size - offset);
             writeDurably(offset, ByteBuffer.wrap(page.getValue(), 0, length));

@@ -63,13 +63,15 @@ record Phases(
     /** Null for a run that nothing but a violation ends early. */
     private @Nullable StopMonitor lookout(SystemUnderTest system, Clients clients) {
         boolean isEndless = run.scenario().timing().endless();
-        if (!isEndless && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {
+        // After a crash, the triggers of an episode would wait in vain, one after the other.
+boolean endsAtCrash = run.scenario().generated();
+if (!isEndless && !endsAtCrash && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {
             return null;
         }
         return StopMonitor.start(
                 () -> complaints.isReportedByTheSystem()
                         || (isEndless && complaints.isReasonToEnd(timeline.verbs()))
-                        || !clients.failures().isEmpty(),
+                        || (endsAtCrash && !system.crashes().isEmpty()) || !clients.failures().isEmpty(),
                 state);
     }
 

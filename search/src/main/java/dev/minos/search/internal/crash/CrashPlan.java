@@ -5,17 +5,20 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Isolate;
 import dev.minos.fault.Plan;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.system.internal.spi.Promises;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -68,17 +71,18 @@ final class CrashPlan {
     }
 
     /** Shows the steps of the load, of each operation, and of recovery. */
-    Strategy.Draft survey() {
+    Strategy.Draft survey(boolean withOperations) {
         long wait = stage.cluster().snapshotsOften() ? 0 : SURVEY;
         for (AdminFault operation : rules.operations()) {
-            if (!isSingle() || operation.target() == Target.Role.ONE) {
+            if (withOperations && operation.target() == Target.Role.ONE) {
                 steps.add(When.then(wait).inject(operation, 1));
                 steps.add(When.then(WRITING).inject(operation, 1));
                 wait = WRITING;
             }
         }
         steps.add(When.then(wait).inject(restart(Target.Role.ALL), 1));
-        return stage.filled(Workloads.stopping(stage.clients()), steps);
+        Scenario clients = Workloads.stopping(stage.clients());
+return stage.cluster().snapshotsOften() ? stage.draft(Workloads.lasting(clients), steps).timed(Duration.ofSeconds(1), Timing.AS_PLANNED) : stage.filled(clients, steps);
     }
 
     /** Strikes the step, lets the node write on, and makes it read its files once more. */
@@ -110,7 +114,7 @@ final class CrashPlan {
             steps.add(when.inject(again(before), 1));
             when = When.then(WRITING);
         }
-        if (before != null && cause == Cause.CRASH_POINT && mayNest) {
+        if (before != null && cause == Cause.CRASH_POINT && mayNest && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
             FileStep earlier = FileStep.parse(before.evidence().getOrDefault(FileStep.EVIDENCE, ""));
             steps.add(reach(earlier, false).inject(again(before), WRITING));
             when = When.with(WRITING * 2 / 3);

@@ -122,7 +122,7 @@ return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
         CrashPlan plan = new CrashPlan(stage, rules, map, crashes(stage));
         boolean isFirst = drawn.merge(setup, 1, Integer::sum) == 1;
 if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAny().isEmpty()) {
-            return plan.survey();
+            return plan.survey(setup.isSingle() || drawn.size() == 1);
         }
         Comparator<Visit> order = Comparator.comparingInt(this::tries)
                 .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))

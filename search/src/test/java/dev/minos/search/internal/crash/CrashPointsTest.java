@@ -1,10 +1,12 @@
 package dev.minos.search.internal.crash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Need;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,16 +59,43 @@ final class CrashPointsTest {
                 """.formatted(APPEND));
     }
 
-    private List<Scenario> untried(Promises promises) throws IOException {
-        CrashPoints points = new CrashPoints(promises, List.of());
+    private static CrashPoints points(Promises promises) { return new CrashPoints(new CrashPoints.Rules(promises, List.of(), false, false)); }
+
+private Scenario ran(CrashPoints points, boolean passes) throws IOException {
+ Scenario scenario = generator.draw(0, DISKS, SPEED, points::draw).scenario();
+ Strategy.Outcome outcome = new Strategy.Outcome(scenario, run, RunEvents.read(run), QUICK, passes);
+ points.learn(outcome);
+ assertTrue(points.ended(outcome));
+ return scenario;
+}
+
+private static List<String> awaited(Scenario scenario) { return scenario.triggers().stream().map(Trigger::argument).filter(step -> !step.isEmpty()).toList(); }
+
+@Test void aStepThatNeverComesIsGivenUp() throws IOException {
+ CrashPoints points = points(Promises.DEFAULT);
+ Set<String> early = new HashSet<>();
+ for (int episode = 0; episode < 4; episode++) { early.addAll(awaited(ran(points, true))); }
+ assertEquals(Set.of(APPEND, RENAME, REPAIR), early);
+ assertEquals(Set.of(APPEND), Set.copyOf(awaited(ran(points, true))));
+}
+
+@Test void powerFailuresThatAlwaysFailLeaveRoomForKills() throws IOException {
+ CrashPoints points = points(Promises.DEFAULT);
+ List<Boolean> withPower = new ArrayList<>();
+ for (int episode = 0; episode < 7; episode++) { withPower.add(ran(points, false).faults().stream().anyMatch(PowerFault.class::isInstance)); }
+ assertEquals(List.of(true, true, false, false, false, false, true), withPower);
+}
+
+private List<Scenario> untried(Promises promises) throws IOException {
+        CrashPoints points = points(promises);
         Scenario survey = generator.draw(0, DISKS, SPEED, points::draw).scenario();
         points.learn(new Strategy.Outcome(survey, run, RunEvents.read(run), QUICK, true));
         List<Scenario> all = new ArrayList<>();
-        while (all.size() < 20 && points.hasUntried(generator.stage(DISKS, SPEED))) {
+        while (all.size() < 20 && points.hasMore(generator.stage(DISKS, SPEED))) {
             Scenario scenario =
                     generator.draw(all.size(), DISKS, SPEED, points::draw).scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
-            assertNull(scenario.misfit());
+            assertNull(scenario.misfit()); assertFalse(scenario.plan().lines().toString().contains("strict"));
             assertEquals(Set.of(), new Hazards(promises, 3).of(scenario));
             all.add(scenario);
         }
@@ -76,12 +106,11 @@ final class CrashPointsTest {
     void rareStepsComeFirstEachAfterWhatBroughtItAbout() throws IOException {
         List<Scenario> all = untried(Promises.DEFAULT);
 
-        assertEquals(4, all.size(), "13 visits");
+        assertEquals(4, all.size(), "ten visits, of which four are at the busy step");
         assertEquals(
                 "admin compact one", all.get(0).plan().steps().get(0).fault().line());
         assertEquals(
-                List.of(RENAME, APPEND, APPEND, REPAIR, RENAME),
-                all.get(0).triggers().stream().map(Trigger::argument).toList());
+                List.of(RENAME, APPEND, REPAIR, APPEND), awaited(all.get(0)));
     }
 
     @Test
@@ -90,7 +119,7 @@ final class CrashPointsTest {
                         .size()
                 > 1);
         assertEquals(
-                0, new CrashPoints(new Promises(true, 1, Set.of()), List.of()).weight(generator.stage(DISKS, SPEED)));
+                0, points(new Promises(true, 1, Set.of())).weight(generator.stage(DISKS, SPEED)));
     }
 
     @Test
