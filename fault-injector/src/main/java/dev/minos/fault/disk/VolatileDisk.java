@@ -13,7 +13,6 @@ import dev.minos.fault.disk.internal.Troubles;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.namespace.NamespaceTestbed;
-import dev.minos.system.described.internal.external.Observer;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

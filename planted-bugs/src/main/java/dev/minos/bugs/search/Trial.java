@@ -67,7 +67,8 @@ record Trial(
     }
 
     /** Parts of the titles of findings that are real bugs; docs/findings has them. */
-    private static final List<String> WRITTEN_UP = List.of("panic: failed to find local ID");
+    private static final List<String> WRITTEN_UP =
+            List.of("panic: failed to find local ID", "panic: runtime error: invalid memory address");
 
     /** What a trial of a sound system found, apart from real bugs. */
     List<Finding> alarms() {

@@ -119,10 +119,12 @@ record Trials(Path directory) {
                             case SHRUNK -> List.of("--stop-at-violation");
                             default -> List.of("--stop-at-violation", "--replays=0");
                         });
-                if (subject instanceof Subject.Benchmark store && store.control().name().equals(Subject.Benchmark.PAXOS.name())) {
-// That store promises to survive it.
-words.add("--with=strict-disk"); }
-Path out = home.resolve("seed-" + seed);
+                if (subject instanceof Subject.Benchmark store
+                        && store.control().name().equals(Subject.Benchmark.PAXOS.name())) {
+                    // That store promises to survive it.
+                    words.add("--with=strict-disk");
+                }
+                Path out = home.resolve("seed-" + seed);
                 JsonNode result = minos(words, out, left() + GRACE_SECONDS);
                 if (result.isMissingNode()) {
                     throw new IOException("The search of " + subject.name() + " has no result; see " + home + ".");

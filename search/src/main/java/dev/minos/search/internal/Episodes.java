@@ -61,9 +61,9 @@ final class Episodes {
     private boolean leaderLingers;
 
     /** How many nodes stopped serving at once when they were removed, while the others went on. */
-private int dispensable;
+    private int dispensable;
 
-private Duration startUp = Duration.ZERO;
+    private Duration startUp = Duration.ZERO;
     private int probes;
 
     /** What an episode is for. */
@@ -106,15 +106,14 @@ private Duration startUp = Duration.ZERO;
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
-        this.scheduler = new Scheduler(
-                new Operations(scope.operations()),
-                combinations,
-                new CrashPoints(scope.crashRules()));
+        this.scheduler =
+                new Scheduler(new Operations(scope.operations()), combinations, new CrashPoints(scope.crashRules()));
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         regressions.addAll(Regressions.of(earlier, system, scope));
-        if (!system.carriesMessages() && !scope.crashRules().isAlone()) { bursts.addAll(scope.repertoire().workloads().keySet());
+        if (!system.carriesMessages() && !scope.crashRules().isAlone()) {
+            bursts.addAll(scope.repertoire().workloads().keySet());
         }
     }
 
@@ -260,8 +259,8 @@ private Duration startUp = Duration.ZERO;
     synchronized boolean isMeasured(ClusterUse first) {
         ClusterSettings settings = first.settings();
         // A store that served without each of its nodes needs no failover time to be judged by.
-boolean servedThroughout = leaderLingers && !scope.repertoire().reportsLeader();
-return !first.isOpening() || servedThroughout || (settings != null && isMeasured(settings));
+        boolean servedThroughout = leaderLingers && !scope.repertoire().reportsLeader();
+        return !first.isOpening() || servedThroughout || (settings != null && isMeasured(settings));
     }
 
     synchronized Duration startUp() {
@@ -364,18 +363,25 @@ return !first.isOpening() || servedThroughout || (settings != null && isMeasured
 
     /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
     private void measuredWithoutStall(RunResult result) {
-Availability served = Availability.of(result);
-if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40 && served.share(Workload.WRITE, Availability.Scope.MAJORITY).percent() > 80) { dispensable++; }
+        Availability served = Availability.of(result);
+        if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40
+                && served.share(Workload.WRITE, Availability.Scope.MAJORITY).percent() > 80) {
+            dispensable++;
+        }
         if (Elections.hasFailedOver(result) || (leaderLingers && result.conclusion() == Conclusion.VIOLATED)) {
             result.windows().forEach(window -> pace.add((window.toNanos() - window.fromNanos()) / 1_000_000 * 2 / 3));
         } else if (!leaderLingers
                 && probes >= result.scenario().nodes()
                 && system.promises().failsOver()
-                && pace.failsOver()) { leaderLingers = true;
-// Of equal nodes, one stands for all.
-probes = dispensable >= probes ? probes - 1 : 0; } else if (leaderLingers && probes >= result.scenario().nodes() && pace.failsOver()) {
-// It needs no failover, so faults have nothing to outlast.
-pace.add(Generator.USUAL_FAILOVER.toMillis() / 2); } }
+                && pace.failsOver()) {
+            leaderLingers = true;
+            // Of equal nodes, one stands for all.
+            probes = dispensable >= probes ? probes - 1 : 0;
+        } else if (leaderLingers && probes >= result.scenario().nodes() && pace.failsOver()) {
+            // It needs no failover, so faults have nothing to outlast.
+            pace.add(Generator.USUAL_FAILOVER.toMillis() / 2);
+        }
+    }
 
     private void tried(boolean isBorne) {
         if (isBorne) {

@@ -33,44 +33,61 @@ final class Scheduler {
     private static final long ASSUMED_MILLIS = 3_000;
 
     /** A strategy may take its share of this time in advance, and so keep a cluster that was started for it. */
-private static final long ADVANCE_MILLIS = 15_000;
+    private static final long ADVANCE_MILLIS = 15_000;
 
-private static final double MISS_FACTOR = 4;
+    private static final double MISS_FACTOR = 4;
     private static final int MOST_MISSES = 3;
 
     private final List<Strategy> strategies;
     private final Map<Strategy, Account> accounts = new HashMap<>();
 
-private static final class Account {
+    private static final class Account {
         double clock;
         /** Not yet on the clock, so that a change of the weight takes effect at once. */
         double cost = ASSUMED_MILLIS;
 
         long millis;
-int misses; }
+        int misses;
+    }
 
     Scheduler(Operations operations, Combinations combinations, CrashPoints crashPoints) {
- strategies = List.of(new Outages(), new SingleFaults(), operations, new Lag(), new Bystander(), new Chains(), crashPoints, combinations, new Contention()); }
+        strategies = List.of(
+                new Outages(),
+                new SingleFaults(),
+                operations,
+                new Lag(),
+                new Bystander(),
+                new Chains(),
+                crashPoints,
+                combinations,
+                new Contention());
+    }
 
-/** Whose turn it is, if each would get the given stage. Of equals, the first in the list goes first. */
-Strategy peek(Function<Strategy, Stage> stages) {
-  Strategy behind = Collections.max(strategies, Comparator.comparingDouble(one -> owed(one, stages.apply(one))));
-  return owed(behind, stages.apply(behind)) > 0 ? behind : Collections.min(strategies, Comparator.comparingDouble(one -> clock(one, stages.apply(one))));
-}
+    /** Whose turn it is, if each would get the given stage. Of equals, the first in the list goes first. */
+    Strategy peek(Function<Strategy, Stage> stages) {
+        Strategy behind = Collections.max(strategies, Comparator.comparingDouble(one -> owed(one, stages.apply(one))));
+        return owed(behind, stages.apply(behind)) > 0
+                ? behind
+                : Collections.min(strategies, Comparator.comparingDouble(one -> clock(one, stages.apply(one))));
+    }
 
-/** The milliseconds that it lacks of its share. */
-private double owed(Strategy strategy, Stage stage) {
-  double share = strategy.weight(stage) > 0 ? strategy.share(stage) : 0;
-  if (Double.isInfinite(share)) { return share; }
-  long total = accounts.values().stream().mapToLong(account -> account.millis).sum();
-  return account(strategy).misses < MOST_MISSES ? share * (total + ADVANCE_MILLIS) - account(strategy).millis : 0;
-}
+    /** The milliseconds that it lacks of its share. */
+    private double owed(Strategy strategy, Stage stage) {
+        double share = strategy.weight(stage) > 0 ? strategy.share(stage) : 0;
+        if (Double.isInfinite(share)) {
+            return share;
+        }
+        long total =
+                accounts.values().stream().mapToLong(account -> account.millis).sum();
+        return account(strategy).misses < MOST_MISSES ? share * (total + ADVANCE_MILLIS) - account(strategy).millis : 0;
+    }
 
-Strategy next(Stage stage) {
+    Strategy next(Stage stage) {
         Strategy next = peek(any -> stage);
         account(next).clock = clock(next, stage);
         account(next).cost = ASSUMED_MILLIS;
-        account(next).millis += ASSUMED_MILLIS; return next;
+        account(next).millis += ASSUMED_MILLIS;
+        return next;
     }
 
     /** Infinite if it cannot run there. */
@@ -90,7 +107,6 @@ Strategy next(Stage stage) {
             Account account = account(author);
             long millis = outcome.took().toMillis();
             charge(account, millis, author.ended(outcome) && outcome.hasPassed() ? 0 : account.misses + 1);
-            
         }
     }
 
@@ -101,7 +117,8 @@ Strategy next(Stage stage) {
 
     private static void charge(Account account, long millis, int misses) {
         account.misses = Math.min(MOST_MISSES, misses);
-        account.millis += millis - ASSUMED_MILLIS; account.cost += millis * Math.pow(MISS_FACTOR, account.misses) - ASSUMED_MILLIS;
+        account.millis += millis - ASSUMED_MILLIS;
+        account.cost += millis * Math.pow(MISS_FACTOR, account.misses) - ASSUMED_MILLIS;
     }
 
     private Account account(Strategy strategy) {

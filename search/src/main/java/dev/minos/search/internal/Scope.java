@@ -51,7 +51,8 @@ public final class Scope {
      *
      * @param excluded the families of faults that are not to be injected, each with the reason
      */
-    public record Wish(Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded, boolean onlyCrashPoints) {}
+    public record Wish(
+            Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded, boolean onlyCrashPoints) {}
 
     /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
     public Scope(SearchedSystem system, Wish wish) {
@@ -113,12 +114,22 @@ public final class Scope {
                 system.options(),
                 system.capabilities().contains(Capability.LEADER),
                 system.carriesMessages());
-String lenient = wish.excluded().get(FaultFamily.STRICT_DISK);
-if (lenient != null) { omit(FaultFamily.STRICT_DISK.text(), lenient); }
-CrashPoints points = new CrashPoints(crashRules());
-if (wish.onlyCrashPoints() && points.weight(new Generator(repertoire, 0).preview(0, Generator.Speed.assumed(Generator.USUAL_FAILOVER, Duration.ZERO), points.wish(repertoire))) == 0) {
- throw new SearchedSystem.UnfitException("--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
-} }
+        String lenient = wish.excluded().get(FaultFamily.STRICT_DISK);
+        if (lenient != null) {
+            omit(FaultFamily.STRICT_DISK.text(), lenient);
+        }
+        CrashPoints points = new CrashPoints(crashRules());
+        if (wish.onlyCrashPoints()
+                && points.weight(new Generator(repertoire, 0)
+                                .preview(
+                                        0,
+                                        Generator.Speed.assumed(Generator.USUAL_FAILOVER, Duration.ZERO),
+                                        points.wish(repertoire)))
+                        == 0) {
+            throw new SearchedSystem.UnfitException(
+                    "--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
+        }
+    }
 
     private static Scenario sample(WorkloadSource source, int nodes) {
         return source.draw(nodes, Generator.USUAL_FAILOVER.toMillis(), new Choices())
@@ -191,7 +202,10 @@ if (wish.onlyCrashPoints() && points.weight(new Generator(repertoire, 0).preview
         return repertoire.sizes().contains(scenario.nodes())
                 && Promises.of(system.capabilities(), scenario.holdTo()).equals(system.promises())
                 && new Hazards(system.promises(), scenario.nodes()).of(scenario).isEmpty()
-                && (crashRules().isStrict() || scenario.faults().stream().noneMatch(fault -> fault instanceof PowerFault power && power.strict())) && scenario.plan().steps().stream()
+                && (crashRules().isStrict()
+                        || scenario.faults().stream()
+                                .noneMatch(fault -> fault instanceof PowerFault power && power.strict()))
+                && scenario.plan().steps().stream()
                         .allMatch(step ->
                                 verbs.contains(FaultKind.nameOf(step.fault().line())))
                 && repertoire.workloads().values().stream()
@@ -215,7 +229,8 @@ if (wish.onlyCrashPoints() && points.weight(new Generator(repertoire, 0).preview
 
     /** Whether a search has tested too little unless another node has taken over from a leader. */
     boolean needsFailover() {
-        return repertoire.reportsLeader() && system.promises().failsOverSafely()
+        return repertoire.reportsLeader()
+                && system.promises().failsOverSafely()
                 && system.promises().tolerates() != 0
                 && repertoire.removal() != null
                 && hasSpare(repertoire.sizes().get(0));
@@ -228,7 +243,13 @@ if (wish.onlyCrashPoints() && points.weight(new Generator(repertoire, 0).preview
                 && Elections.hasFailedOver(episode);
     }
 
-    CrashPoints.Rules crashRules() { return new CrashPoints.Rules(system.promises(), operations, !wish.excluded().containsKey(FaultFamily.STRICT_DISK), wish.onlyCrashPoints()); }
+    CrashPoints.Rules crashRules() {
+        return new CrashPoints.Rules(
+                system.promises(),
+                operations,
+                !wish.excluded().containsKey(FaultFamily.STRICT_DISK),
+                wish.onlyCrashPoints());
+    }
 
     public Repertoire repertoire() {
         return repertoire;

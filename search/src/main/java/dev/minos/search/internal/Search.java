@@ -316,8 +316,10 @@ public final class Search {
     private void adaptJobs(Episodes.Next next, RunResult result) {
         Saturation load = result.conditions().saturation();
         // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
-        boolean isTelling = next.kind() == Episodes.Kind.MEASURING ? !scope.repertoire().reportsLeader() : next.author() != null && !(next.author() instanceof Contention);
-if (load == null || !isTelling) {
+        boolean isTelling = next.kind() == Episodes.Kind.MEASURING
+                ? !scope.repertoire().reportsLeader()
+                : next.author() != null && !(next.author() instanceof Contention);
+        if (load == null || !isTelling) {
             return;
         }
         int allowed = headroom.learn(load, episodes.startUp());

@@ -94,7 +94,8 @@ final class EpisodesTest {
                 store,
                 new Scope.Wish(
                         Map.of(WorkloadSource.REGISTERS, registers),
-                        Arrays.stream(without).collect(Collectors.toMap(family -> family, family -> "excluded")), false));
+                        Arrays.stream(without).collect(Collectors.toMap(family -> family, family -> "excluded")),
+                        false));
     }
 
     @Test

@@ -68,7 +68,9 @@ final class SchedulerTest {
     private static List<Ran> search(long seed, long seconds, Predicate<Strategy> passes) throws IOException {
         Generator generator = new Generator(STORE, seed);
         Scheduler scheduler = new Scheduler(
-                new Operations(List.of(new AdminFault("compact", Target.Role.ONE))), new Combinations(), new CrashPoints(new CrashPoints.Rules(Promises.DEFAULT, List.of(), false, false)));
+                new Operations(List.of(new AdminFault("compact", Target.Role.ONE))),
+                new Combinations(),
+                new CrashPoints(new CrashPoints.Rules(Promises.DEFAULT, List.of(), false, false)));
         ClusterUse use = new ClusterUse(false);
         List<Ran> all = new ArrayList<>();
         while (millis(all, Strategy.class) < seconds * 1000) {

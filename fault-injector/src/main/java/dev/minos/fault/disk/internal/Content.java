@@ -33,8 +33,8 @@ public final class Content implements AutoCloseable {
     private static final int SECTOR_BYTES = 512;
     private static final int RUN_PAGES = 64;
 
-/** Reading a preallocated log of 64 MiB to its end would keep a node down for seconds. */
-static final int SUMMED_BYTES = 4 << 20;
+    /** Reading a preallocated log of 64 MiB to its end would keep a node down for seconds. */
+    static final int SUMMED_BYTES = 4 << 20;
 
     private final Path file;
     private final FileChannel durable;
@@ -256,15 +256,19 @@ static final int SUMMED_BYTES = 4 << 20;
         }
         applyCut();
         if (strike != Strike.ONE_PAGE && size > durableSize) {
-// ext4 records a file's new size after the data, so what was appended has no holes.
-if (torn != null && torn.to() > durableSize) {
-  size = Math.max(durableSize, torn.at());
-  kept.tailMap(victim, false).clear();
-}
-long last = kept.isEmpty() ? -1 : kept.lastKey();
-pages.tailMap(durableSize / PAGE_BYTES).forEach((page, bytes) -> { if (page < last && !forsaken.contains(page)) { kept.putIfAbsent(page, bytes); } });
-}
-for (Map.Entry<Long, byte[]> page : kept.entrySet()) {
+            // ext4 records a file's new size after the data, so what was appended has no holes.
+            if (torn != null && torn.to() > durableSize) {
+                size = Math.max(durableSize, torn.at());
+                kept.tailMap(victim, false).clear();
+            }
+            long last = kept.isEmpty() ? -1 : kept.lastKey();
+            pages.tailMap(durableSize / PAGE_BYTES).forEach((page, bytes) -> {
+                if (page < last && !forsaken.contains(page)) {
+                    kept.putIfAbsent(page, bytes);
+                }
+            });
+        }
+        for (Map.Entry<Long, byte[]> page : kept.entrySet()) {
             long offset = page.getKey() * PAGE_BYTES;
             int length = (int) Math.min(PAGE_BYTES, size - offset);
             writeDurably(offset, ByteBuffer.wrap(page.getValue(), 0, length));

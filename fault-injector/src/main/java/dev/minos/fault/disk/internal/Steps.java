@@ -33,11 +33,11 @@ public final class Steps implements DiskSteps {
     private Set<FileStep> unheard = new LinkedHashSet<>();
     private @Nullable Function<FileStep, BooleanSupplier> listener;
     private @Nullable Hold hold;
-    
-/** The latest, even if the fault came too late for it. */
-private @Nullable Hold latest;
 
-private @Nullable Fate fate;
+    /** The latest, even if the fault came too late for it. */
+    private @Nullable Hold latest;
+
+    private @Nullable Fate fate;
     private @Nullable Inode torn;
     private long errorNanos = System.nanoTime() - AFTER_ERROR_NANOS;
 
@@ -63,10 +63,13 @@ private @Nullable Fate fate;
 
     void hold(FileStep step, Inode inode, BooleanSupplier lasts) {
         if (lasts.getAsBoolean()) {
-            hold = new Hold(step, inode, lasts, System.nanoTime()); latest = hold; } }
+            hold = new Hold(step, inode, lasts, System.nanoTime());
+            latest = hold;
+        }
+    }
 
-/**
- * Waits while a step is held, and gives up the lock meanwhile. The whole disk stands still.
+    /**
+     * Waits while a step is held, and gives up the lock meanwhile. The whole disk stands still.
      *
      * @return null if the step is to happen as usual
      */
@@ -109,10 +112,11 @@ private @Nullable Fate fate;
             if (hold == null
                     || fate != null
                     || (chosen == Fate.ERROR && hold.step().previous().isEmpty())) {
-if (chosen == Fate.TEAR && latest != null && latest.lasts().getAsBoolean()) {
-// A late tear is no harsher than a timely one.
-torn = latest.inode(); }
-return null;
+                if (chosen == Fate.TEAR && latest != null && latest.lasts().getAsBoolean()) {
+                    // A late tear is no harsher than a timely one.
+                    torn = latest.inode();
+                }
+                return null;
             }
             first.run();
             fate = chosen;

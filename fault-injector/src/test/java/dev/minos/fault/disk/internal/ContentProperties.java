@@ -123,23 +123,27 @@ class ContentProperties {
     }
 
     @Property(tries = 200)
-void anAppendThatIsTornAtAStepLeavesAPrefix(@ForAll long seed, @ForAll boolean isStruck) throws IOException {
- Path directory = Files.createTempDirectory("content");
- Random random = new Random(seed);
- byte[] whole = new byte[1 + random.nextInt(5 * Content.PAGE_BYTES)];
- Arrays.fill(whole, (byte) 1);
- int synced = random.nextInt(whole.length);
- try (Content content = new Content(directory.resolve("file"))) {
-  content.write(0, ByteBuffer.wrap(whole, 0, synced));
-  content.sync();
-  content.write(synced, ByteBuffer.wrap(whole, synced, whole.length - synced));
-  content.tear(random, isStruck ? Content.Strike.SECTORS_OR_APPEND : Content.Strike.NONE);
-  byte[] left = read(content);
-  assertArrayEquals(Arrays.copyOf(whole, Math.max(synced, left.length)), left);
- } finally { Files.deleteIfExists(directory.resolve("file")); Files.delete(directory); }
-}
+    void anAppendThatIsTornAtAStepLeavesAPrefix(@ForAll long seed, @ForAll boolean isStruck) throws IOException {
+        Path directory = Files.createTempDirectory("content");
+        Random random = new Random(seed);
+        byte[] whole = new byte[1 + random.nextInt(5 * Content.PAGE_BYTES)];
+        Arrays.fill(whole, (byte) 1);
+        int synced = random.nextInt(whole.length);
+        try (Content content = new Content(directory.resolve("file"))) {
+            content.write(0, ByteBuffer.wrap(whole, 0, synced));
+            content.sync();
+            content.write(synced, ByteBuffer.wrap(whole, synced, whole.length - synced));
+            content.tear(random, isStruck ? Content.Strike.SECTORS_OR_APPEND : Content.Strike.NONE);
+            byte[] left = read(content);
+            assertArrayEquals(Arrays.copyOf(whole, Math.max(synced, left.length)), left);
+        } finally {
+            Files.deleteIfExists(directory.resolve("file"));
+            Files.delete(directory);
+        }
+    }
 
-@Property(tries = 50) void whatAFailedFsyncForsookIsNeverDurableUnlessWrittenAgain(@ForAll boolean again) throws IOException {
+    @Property(tries = 50)
+    void whatAFailedFsyncForsookIsNeverDurableUnlessWrittenAgain(@ForAll boolean again) throws IOException {
         Path directory = Files.createTempDirectory("content");
         try (Content content = new Content(directory.resolve("file"))) {
             content.write(0, ByteBuffer.wrap(new byte[] {1}));

@@ -64,14 +64,17 @@ record Phases(
     private @Nullable StopMonitor lookout(SystemUnderTest system, Clients clients) {
         boolean isEndless = run.scenario().timing().endless();
         // After a crash, the triggers of an episode would wait in vain, one after the other.
-boolean endsAtCrash = run.scenario().generated();
-if (!isEndless && !endsAtCrash && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {
+        boolean endsAtCrash = run.scenario().generated();
+        if (!isEndless
+                && !endsAtCrash
+                && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {
             return null;
         }
         return StopMonitor.start(
                 () -> complaints.isReportedByTheSystem()
                         || (isEndless && complaints.isReasonToEnd(timeline.verbs()))
-                        || (endsAtCrash && !system.crashes().isEmpty()) || !clients.failures().isEmpty(),
+                        || (endsAtCrash && !system.crashes().isEmpty())
+                        || !clients.failures().isEmpty(),
                 state);
     }
 

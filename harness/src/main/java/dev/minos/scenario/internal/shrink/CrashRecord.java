@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
     private static final int MOST_TOLD = 10;
-private static final long AFTERMATH_NANOS = 1_500_000_000;
+    private static final long AFTERMATH_NANOS = 1_500_000_000;
 
     /**
      * @param count zero if it came only before the run
@@ -32,14 +32,16 @@ private static final long AFTERMATH_NANOS = 1_500_000_000;
 
     /** Absent files read as empty. */
     public static CrashRecord read(Path run) throws IOException {
-        List<FaultWindow> faults = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE).stream().filter(fault -> fault.inForce() || fault.evidence().containsKey(FileStep.EVIDENCE))
+        List<FaultWindow> faults = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE).stream()
+                .filter(fault -> fault.inForce() || fault.evidence().containsKey(FileStep.EVIDENCE))
                 .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
                 .toList();
         List<Seen> seen = new ArrayList<>();
         RunFiles.object(run.resolve(RunEvents.STEPS)).forEachEntry((step, facts) -> {
             FaultWindow cause = faults.stream()
                     .filter(fault -> fault.fromNanos() < facts.path("first").asLong())
-                    .filter(fault -> facts.path("first").asLong() - AFTERMATH_NANOS < fault.toNanos()).reduce((earlier, later) -> later)
+                    .filter(fault -> facts.path("first").asLong() - AFTERMATH_NANOS < fault.toNanos())
+                    .reduce((earlier, later) -> later)
                     .orElse(null);
             seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), cause));
         });

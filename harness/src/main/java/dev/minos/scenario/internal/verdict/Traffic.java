@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
     /** Fewer answers than this show nothing. */
     static final int LEAST_OKS = 10;
+
+    /** A drawn fault that is as brief may fall between two requests. What it leaves behind is tested afterwards. */
+    private static final long INSTANT_NANOS = 250_000_000;
     /** A key and a value, to one node; whatever else is sent with them. */
     private static final long LEAST_BYTES_OF_A_WRITE = 8;
 
@@ -90,6 +93,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         } else if (!windows.isEmpty()) {
             // Faults overlap: whoever waited for an answer all the time, because of others, had no turn for each kind.
             windows.stream()
+                    .filter(window -> !scenario.generated() || window.toNanos() - window.fromNanos() > INSTANT_NANOS)
                     .filter(window -> window.traffic().values().stream().allMatch(counts -> counts.invocations() == 0))
                     .forEach(window -> gaps.add(Kind.IDLE_DURING_FAULTS.saying(
                             "while '" + window.fault() + "' was active, no client sent a request")));

@@ -143,8 +143,10 @@ public final class SearchCommand implements Callable<Integer> {
             description = "Faults that the store does not promise to tolerate. Default: none.")
     private List<String> without = new ArrayList<>();
 
-@Option(names = "--crash-points", description = "Spend all the time on the steps by which the store changes its files.")
-private boolean crashPoints;
+    @Option(
+            names = "--crash-points",
+            description = "Spend all the time on the steps by which the store changes its files.")
+    private boolean crashPoints;
 
     @Option(
             names = {"--nodes", "--node-count"},

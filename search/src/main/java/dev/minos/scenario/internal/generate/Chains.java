@@ -21,9 +21,13 @@ public final class Chains implements Strategy {
     }
 
     /** Without a leader, their faults have no elections to aim at. */
-@Override public double share(Stage stage) { return stage.repertoire().reportsLeader() ? 0.45 : 0.2; }
+    @Override
+    public double share(Stage stage) {
+        return stage.repertoire().reportsLeader() ? 0.45 : 0.2;
+    }
 
-@Override public Draft draw(Stage stage) {
+    @Override
+    public Draft draw(Stage stage) {
         long election = stage.speed().inChains().toMillis();
         Scenario usual = stage.clients(stage.repertoire().mainWorkload(), election);
         Scenario clients = Workloads.spread(usual, stage.cluster().isRelaxed(), stage.choices());

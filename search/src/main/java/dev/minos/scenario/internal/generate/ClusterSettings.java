@@ -83,8 +83,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             String least = repertoire.options().contains("failpoints") ? "10" : "3";
             List<String> intervals = Choices.preferring(
                     isLight ? List.of("10000", least, "20", DEFAULT) : List.of("30", DEFAULT, "10", "300"),
-                    one -> wish.snapshots() == Snapshots.ANY // With the shortest, a node on a FUSE disk does little but take snapshots.
-|| (isFrequent(one) && !one.equals(least)));
+                    one -> wish.snapshots()
+                                    == Snapshots.ANY // With the shortest, a node on a FUSE disk does little but take
+                            // snapshots.
+                            || (isFrequent(one) && !one.equals(least)));
             String every = choices.leastTried("snapshot-every" + (isLight ? " with " + needs : ""), intervals, 0.7);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.

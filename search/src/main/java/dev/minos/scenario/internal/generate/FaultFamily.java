@@ -91,8 +91,8 @@ public enum FaultFamily {
     /** The store's own, which {@link Operations} draws. */
     ADMIN(0),
     /** Power failures of crash points also lose changes of a directory that ext4 keeps. Only on request. */
-STRICT_DISK(0),
-/** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
+    STRICT_DISK(0),
+    /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
     DAMAGE(
             2,
             CRASHES.of(1, 3, FaultKind.FLIP_BIT, Shape.NODE),

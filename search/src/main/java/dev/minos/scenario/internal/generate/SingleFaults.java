@@ -52,8 +52,9 @@ public final class SingleFaults implements Strategy {
 
     @Override
     public boolean hasUntried(Stage stage) {
-        boolean isTooSmall = stage.cluster().nodes() == 1 && stage.repertoire().sizes().size() > 1;
-return !isTooSmall && untried(stage).findAny().isPresent();
+        boolean isTooSmall =
+                stage.cluster().nodes() == 1 && stage.repertoire().sizes().size() > 1;
+        return !isTooSmall && untried(stage).findAny().isPresent();
     }
 
     @Override

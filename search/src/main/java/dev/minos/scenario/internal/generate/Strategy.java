@@ -13,8 +13,8 @@ import java.time.Duration;
  * of its episodes may run at once, and one that it has drawn may never run. Only {@link #draw} may make choices.
  */
 public interface Strategy {
-/** A {@link #share} that no other strategy can compete with. */
-double ALL_THE_TIME = Double.POSITIVE_INFINITY;
+    /** A {@link #share} that no other strategy can compete with. */
+    double ALL_THE_TIME = Double.POSITIVE_INFINITY;
 
     /** @param needsFreshStart whether the nodes start anew, without data, for this episode */
     record Draft(String workload, Scenario scenario, boolean needsFreshStart) {
@@ -35,9 +35,11 @@ double ALL_THE_TIME = Double.POSITIVE_INFINITY;
     double weight(Stage stage);
 
     /** The part of the whole search that it gets for certain, unless it keeps missing. */
-default double share(Stage stage) { return 0; }
+    default double share(Stage stage) {
+        return 0;
+    }
 
-/** Whether this cluster allows something that it has never tried, which raises its weight above all others. */
+    /** Whether this cluster allows something that it has never tried, which raises its weight above all others. */
     default boolean hasUntried(Stage stage) {
         return false;
     }

@@ -25,7 +25,7 @@ enum Crash {
         return step.previous().startsWith("write ") ? List.of(ERROR, POWER, TEAR, KILL) : List.of(KILL, POWER, ERROR);
     }
 
-Fault of(Target target, long seed, boolean isStrict) {
+    Fault of(Target target, long seed, boolean isStrict) {
         return switch (this) {
             case KILL -> new ProcessFault(ProcessFault.Verb.KILL, target);
             case POWER -> new PowerFault(PowerFault.Verb.UNSYNC_DROP, target, "**", null, isStrict);

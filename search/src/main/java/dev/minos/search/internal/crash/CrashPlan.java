@@ -34,7 +34,6 @@ final class CrashPlan {
     /** Long enough for some writes, and too short for most compactions, which would repair the damage. */
     private static final long WRITING = 150;
 
-    
     /** Of load without a fault, in which a store with its own settings may begin a new file or compact. */
     private static final long SURVEY = 3_000;
 
@@ -42,13 +41,15 @@ final class CrashPlan {
 
     private final Stage stage;
     private final CrashPoints.Rules rules;
-    private final StepMap map; private final List<Crash> possible;
+    private final StepMap map;
+    private final List<Crash> possible;
     private final boolean isStrict;
     private final List<Plan.Step> steps = new ArrayList<>();
     private final Set<Fault> rehearsed = new HashSet<>();
     private boolean needsLoad;
 
-    CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map, List<Crash> possible) { this.possible = possible;
+    CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map, List<Crash> possible) {
+        this.possible = possible;
         this.stage = stage;
         this.rules = rules;
         this.map = map;
@@ -58,7 +59,8 @@ final class CrashPlan {
     /** Those that the search and the store's promises allow. */
     static List<Crash> crashes(Stage stage, Promises promises) {
         Predicate<FaultKind> has = kind -> !stage.faults(kind).isEmpty();
-        boolean hasPower = has.test(FaultKind.UNSYNC_DROP) && promises.survives().contains(Promises.Hazard.POWER_FAILURE);
+        boolean hasPower =
+                has.test(FaultKind.UNSYNC_DROP) && promises.survives().contains(Promises.Hazard.POWER_FAILURE);
         return Stream.of(Crash.values())
                 .filter(crash -> promises.survives().contains(Promises.Hazard.CRASH)
                         && switch (crash) {
@@ -82,7 +84,9 @@ final class CrashPlan {
         }
         steps.add(When.then(wait).inject(restart(Target.Role.ALL), 1));
         Scenario clients = Workloads.stopping(stage.clients());
-return stage.cluster().snapshotsOften() ? stage.draft(Workloads.lasting(clients), steps).timed(Duration.ofSeconds(1), Timing.AS_PLANNED) : stage.filled(clients, steps);
+        return stage.cluster().snapshotsOften()
+                ? stage.draft(Workloads.lasting(clients), steps).timed(Duration.ofSeconds(1), Timing.AS_PLANNED)
+                : stage.filled(clients, steps);
     }
 
     /** Strikes the step, lets the node write on, and makes it read its files once more. */
@@ -96,10 +100,14 @@ return stage.cluster().snapshotsOften() ? stage.draft(Workloads.lasting(clients)
         if (crash == Crash.ERROR) {
             // A store may stop serving after an error, so it is restarted. Its page cache goes too, since after a
             // failed fsync that shows data which the disk lacks.
-            steps.add(When.instead(step.operation().equals("fsync") ? WRITING / 5 : 2 * WRITING).inject(restart(IT), 1));
+            steps.add(When.instead(step.operation().equals("fsync") ? WRITING / 5 : 2 * WRITING)
+                    .inject(restart(IT), 1));
         } else if (isLast || crash == Crash.TEAR) {
             // Otherwise the next visit does this.
-            steps.add(isSingle() ? written().inject(restart(Target.Role.ALL), 1) : When.then(serving()).inject(restart(target), 1));
+            steps.add(
+                    isSingle()
+                            ? written().inject(restart(Target.Role.ALL), 1)
+                            : When.then(serving()).inject(restart(target), 1));
         }
     }
 
@@ -114,16 +122,23 @@ return stage.cluster().snapshotsOften() ? stage.draft(Workloads.lasting(clients)
             steps.add(when.inject(again(before), 1));
             when = When.then(WRITING);
         }
-        if (before != null && cause == Cause.CRASH_POINT && mayNest && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
+        if (before != null
+                && cause == Cause.CRASH_POINT
+                && mayNest
+                && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
             FileStep earlier = FileStep.parse(before.evidence().getOrDefault(FileStep.EVIDENCE, ""));
             steps.add(reach(earlier, false).inject(again(before), WRITING));
             when = When.with(WRITING * 2 / 3);
-        } else if (cause == Cause.RESTART || cause == Cause.CRASH_POINT || step.previous().equals(FileStep.START)) {
+        } else if (cause == Cause.RESTART
+                || cause == Cause.CRASH_POINT
+                || step.previous().equals(FileStep.START)) {
             Crash quickest = possible.contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
             steps.add(when.inject(quickest.of(Target.Role.ALL, 0, false), WRITING));
             when = cause == Cause.OPERATION ? written() : When.with(WRITING * 2 / 3);
         } else if (cause == Cause.ABSENCE && mayIsolate()) {
-            Target away = stage.repertoire().reportsLeader() ? Target.Role.LEADER : Target.of(stage.nodes().get(0));
+            Target away = stage.repertoire().reportsLeader()
+                    ? Target.Role.LEADER
+                    : Target.of(stage.nodes().get(0));
             steps.add(when.inject(new Isolate(away), 2 * stage.failover()));
             when = When.with(0);
             limit += 2 * stage.failover();
@@ -136,12 +151,15 @@ return stage.cluster().snapshotsOften() ? stage.draft(Workloads.lasting(clients)
             limit += Math.min(LONGEST_WAIT, map.interval(step));
         }
         // A step of a plan waits for one event only.
-return (when.trigger() == null ? when : When.then(serving())).on(Trigger.Event.FILE, step.text(), 0, limit); }
+        return (when.trigger() == null ? when : When.then(serving())).on(Trigger.Event.FILE, step.text(), 0, limit);
+    }
 
-/** Once the store has taken some writes again. */
-private When written() {
-  return steps.isEmpty() || !stage.repertoire().events().contains(Trigger.Event.WRITE) ? When.then(steps.isEmpty() ? 0 : serving()) : When.then(0).on(Trigger.Event.WRITE, WRITING / 2, LONGEST_WAIT / 2 + patience());
-}
+    /** Once the store has taken some writes again. */
+    private When written() {
+        return steps.isEmpty() || !stage.repertoire().events().contains(Trigger.Event.WRITE)
+                ? When.then(steps.isEmpty() ? 0 : serving())
+                : When.then(0).on(Trigger.Event.WRITE, WRITING / 2, LONGEST_WAIT / 2 + patience());
+    }
 
     private static Fault again(FaultWindow fault) {
         return Fault.parse(Objects.requireNonNullElse(fault.intent(), fault.fault()));
@@ -151,7 +169,8 @@ private When written() {
     Strategy.Draft finish() {
         if (stage.cluster().nodes() == 3 && mayIsolate()) {
             long lag = stage.failover() + WRITING;
-            steps.add(When.then(stage.speed().restart().toMillis()).inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
+            steps.add(When.then(stage.speed().restart().toMillis())
+                    .inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
             steps.add(When.instead(lag).inject(restart(IT), WRITING));
             steps.add(When.with(0).inject(new Isolate(Target.of(Alias.other(2))), lag, 20, patience()));
         }
@@ -164,7 +183,9 @@ private When written() {
     }
 
     private long serving() {
-        return WRITING + stage.speed().restart().toMillis() + (stage.repertoire().reportsLeader() ? stage.speed().election().toMillis() : 0);
+        return WRITING
+                + stage.speed().restart().toMillis()
+                + (stage.repertoire().reportsLeader() ? stage.speed().election().toMillis() : 0);
     }
 
     private long patience() {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * gets one fault before any gets a second, and rare steps come first.
  */
 public final class CrashPoints implements Strategy {
-    
+
     private static final double SHARE = 0.3;
     private static final int VISITS = 6;
 
@@ -44,10 +44,10 @@ public final class CrashPoints implements Strategy {
     private final Map<FileStep, Integer> visited = new HashMap<>();
     private final Map<Plan, List<Visit>> running = new HashMap<>();
 
-/** A store that fails at any power failure would never get to its other steps, so such a failure suspends them. */
-private int failuresInARow;
+    /** A store that fails at any power failure would never get to its other steps, so such a failure suspends them. */
+    private int failuresInARow;
 
-private int withoutPower;
+    private int withoutPower;
 
     /**
      * @param isStrict whether some power failures lose what only a strict disk loses
@@ -67,7 +67,8 @@ private int withoutPower;
     }
 
     /** @param setup only of a busy step, which is tried anew in each */
-    private record Visit(FileStep step, Crash crash, @Nullable Setup setup) {}
+    private record Visit(
+            FileStep step, Crash crash, @Nullable Setup setup) {}
 
     public CrashPoints(Rules rules) {
         this.rules = rules;
@@ -85,8 +86,8 @@ private int withoutPower;
     @Override
     public double share(Stage stage) {
         // A visit costs a cluster several times as much, so the share is saved for the single node that is due.
-boolean isDue = stage.cluster().nodes() == 1 || wish(stage.repertoire()).nodes() > 1;
-return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
+        boolean isDue = stage.cluster().nodes() == 1 || wish(stage.repertoire()).nodes() > 1;
+        return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
     }
 
     /** A single node has been started for this strategy, and is of little use to the others. */
@@ -105,7 +106,8 @@ return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
         int usual = repertoire.sizes().get(0);
         boolean canBeSingle = repertoire.sizes().contains(1);
         boolean often = repertoire.options().contains("snapshot-every");
-        Setup next = Stream.of(new Setup(canBeSingle, often), new Setup(canBeSingle, false), new Setup(usual == 1, often))
+        Setup next = Stream.of(
+                        new Setup(canBeSingle, often), new Setup(canBeSingle, false), new Setup(usual == 1, often))
                 .filter(setup -> working.contains(setup) || drawn.getOrDefault(setup, 0) < 2)
                 .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / (setup.isSingle() ? 4 : 2)))
                 .orElse(new Setup(false, false));
@@ -121,22 +123,25 @@ return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
         StepMap map = map(setup);
         CrashPlan plan = new CrashPlan(stage, rules, map, crashes(stage));
         boolean isFirst = drawn.merge(setup, 1, Integer::sum) == 1;
-if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAny().isEmpty()) {
+        if ((isFirst && (setup.isSingle() || drawn.size() == 1))
+                || visits(stage).findAny().isEmpty()) {
             return plan.survey(setup.isSingle() || drawn.size() == 1);
         }
         Comparator<Visit> order = Comparator.comparingInt(this::tries)
                 .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))
-.thenComparing(visit -> map.isVariant(visit.step()))
-// Many steps of a recovery follow only from an accident of timing.
-.thenComparing(visit -> Cause.of(map.cause(visit.step())).compareTo(Cause.OPERATION) > 0);
-        long affordable = RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
+                .thenComparing(visit -> map.isVariant(visit.step()))
+                // Many steps of a recovery follow only from an accident of timing.
+                .thenComparing(visit -> Cause.of(map.cause(visit.step())).compareTo(Cause.OPERATION) > 0);
+        long affordable =
+                RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
         long count = Math.max(2, Math.min(setup.isSingle() ? VISITS : VISITS / 2, affordable));
         List<Visit> visits = new ArrayList<>();
         for (long left = count; left > 0; left--) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
             boolean isBusy = left <= (setup.snapshotsOften() ? 1 : (count + 1) / 3);
             Visit visit = visits(stage)
-                    .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy).thenComparing(order))
+                    .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy)
+                            .thenComparing(order))
                     .orElseThrow();
             count(visit, 1);
             visits.add(visit);
@@ -150,17 +155,23 @@ if ((isFirst && (setup.isSingle() || drawn.size() == 1)) || visits(stage).findAn
     private Stream<Visit> visits(Stage stage) {
         List<Crash> possible = crashes(stage);
         Setup setup = new Setup(stage.cluster());
-        return map(setup).reachable().flatMap(step -> Crash.at(step).stream()
-                .filter(possible::contains)
-                .map(crash -> new Visit(step, crash, map(setup).isBusy(step) ? setup : null)));
+        return map(setup)
+                .reachable()
+                .flatMap(step -> Crash.at(step).stream()
+                        .filter(possible::contains)
+                        .map(crash -> new Visit(step, crash, map(setup).isBusy(step) ? setup : null)));
     }
 
     private List<Crash> crashes(Stage stage) {
- List<Crash> all = CrashPlan.crashes(stage, rules.promises());
- return withoutPower > 0 && all.contains(Crash.KILL) ? all.stream().filter(crash -> crash == Crash.KILL || crash == Crash.ERROR).toList() : all;
-}
+        List<Crash> all = CrashPlan.crashes(stage, rules.promises());
+        return withoutPower > 0 && all.contains(Crash.KILL)
+                ? all.stream()
+                        .filter(crash -> crash == Crash.KILL || crash == Crash.ERROR)
+                        .toList()
+                : all;
+    }
 
-private int tries(Visit visit) {
+    private int tries(Visit visit) {
         return tried.getOrDefault(visit, 0);
     }
 
@@ -181,12 +192,15 @@ private int tries(Visit visit) {
         }
         Setup setup = new Setup(any.scenario());
         map(setup).learn(run, any.scenario().nodes(), any.took());
-        if (!run.faults().isEmpty()) { working.add(setup); }
+        if (!run.faults().isEmpty()) {
+            working.add(setup);
+        }
         for (Visit visit : running.getOrDefault(any.scenario().plan(), List.of())) {
-            if (run.struck().stream().noneMatch(strike -> strike.endsWith(" at " + visit.step().text()))) {
+            if (run.struck().stream()
+                    .noneMatch(strike -> strike.endsWith(" at " + visit.step().text()))) {
                 count(visit, -1);
                 // After a failure, it may only have lacked its turn.
-                if (any.hasPassed() || run.struck().isEmpty() ) {
+                if (any.hasPassed() || run.struck().isEmpty()) {
                     map(setup).missed(visit.step());
                 }
             }
@@ -196,10 +210,12 @@ private int tries(Visit visit) {
     @Override
     public boolean ended(Outcome own) {
         running.remove(own.scenario().plan());
-if (own.scenario().faults().stream().anyMatch(PowerFault.class::isInstance)) {
-  failuresInARow = own.hasPassed() ? 0 : failuresInARow + 1;
-  withoutPower = 4 * (failuresInARow - 1);
-} else { withoutPower--; }
+        if (own.scenario().faults().stream().anyMatch(PowerFault.class::isInstance)) {
+            failuresInARow = own.hasPassed() ? 0 : failuresInARow + 1;
+            withoutPower = 4 * (failuresInARow - 1);
+        } else {
+            withoutPower--;
+        }
         return map(new Setup(own.scenario())).reachable().findAny().isPresent();
     }
 }

@@ -50,9 +50,12 @@ final class StepMap {
     }
 
     /** Null for the load alone, and for a step that is not known. */
-    @Nullable FaultWindow cause(FileStep step) {
+    @Nullable
+    FaultWindow cause(FileStep step) {
         List<Seen> guesses = List.copyOf(of(step).guesses.values());
-        return guesses.isEmpty() ? null : guesses.get(misses(step) % guesses.size()).cause();
+        return guesses.isEmpty()
+                ? null
+                : guesses.get(misses(step) % guesses.size()).cause();
     }
 
     /** The mean time between two of them, in milliseconds; 0 if it has not come twice. */
@@ -66,11 +69,15 @@ final class StepMap {
     }
 
     /** Whether the same change of a name mostly follows another step. Then this order may be an accident of timing. */
-boolean isVariant(FileStep step) {
-  return !Set.of("write", "fsync").contains(step.operation()) && steps.keySet().stream().anyMatch(other -> other.operation().equals(step.operation()) && other.path().equals(step.path()) && of(other).count > 3 * of(step).count);
-}
+    boolean isVariant(FileStep step) {
+        return !Set.of("write", "fsync").contains(step.operation())
+                && steps.keySet().stream()
+                        .anyMatch(other -> other.operation().equals(step.operation())
+                                && other.path().equals(step.path())
+                                && of(other).count > 3 * of(step).count);
+    }
 
-int misses(FileStep step) {
+    int misses(FileStep step) {
         return of(step).misses;
     }
 

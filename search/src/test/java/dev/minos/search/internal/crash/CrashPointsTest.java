@@ -59,34 +59,47 @@ final class CrashPointsTest {
                 """.formatted(APPEND));
     }
 
-    private static CrashPoints points(Promises promises) { return new CrashPoints(new CrashPoints.Rules(promises, List.of(), false, false)); }
+    private static CrashPoints points(Promises promises) {
+        return new CrashPoints(new CrashPoints.Rules(promises, List.of(), false, false));
+    }
 
-private Scenario ran(CrashPoints points, boolean passes) throws IOException {
- Scenario scenario = generator.draw(0, DISKS, SPEED, points::draw).scenario();
- Strategy.Outcome outcome = new Strategy.Outcome(scenario, run, RunEvents.read(run), QUICK, passes);
- points.learn(outcome);
- assertTrue(points.ended(outcome));
- return scenario;
-}
+    private Scenario ran(CrashPoints points, boolean passes) throws IOException {
+        Scenario scenario = generator.draw(0, DISKS, SPEED, points::draw).scenario();
+        Strategy.Outcome outcome = new Strategy.Outcome(scenario, run, RunEvents.read(run), QUICK, passes);
+        points.learn(outcome);
+        assertTrue(points.ended(outcome));
+        return scenario;
+    }
 
-private static List<String> awaited(Scenario scenario) { return scenario.triggers().stream().map(Trigger::argument).filter(step -> !step.isEmpty()).toList(); }
+    private static List<String> awaited(Scenario scenario) {
+        return scenario.triggers().stream()
+                .map(Trigger::argument)
+                .filter(step -> !step.isEmpty())
+                .toList();
+    }
 
-@Test void aStepThatNeverComesIsGivenUp() throws IOException {
- CrashPoints points = points(Promises.DEFAULT);
- Set<String> early = new HashSet<>();
- for (int episode = 0; episode < 4; episode++) { early.addAll(awaited(ran(points, true))); }
- assertEquals(Set.of(APPEND, RENAME, REPAIR), early);
- assertEquals(Set.of(APPEND), Set.copyOf(awaited(ran(points, true))));
-}
+    @Test
+    void aStepThatNeverComesIsGivenUp() throws IOException {
+        CrashPoints points = points(Promises.DEFAULT);
+        Set<String> early = new HashSet<>();
+        for (int episode = 0; episode < 4; episode++) {
+            early.addAll(awaited(ran(points, true)));
+        }
+        assertEquals(Set.of(APPEND, RENAME, REPAIR), early);
+        assertEquals(Set.of(APPEND), Set.copyOf(awaited(ran(points, true))));
+    }
 
-@Test void powerFailuresThatAlwaysFailLeaveRoomForKills() throws IOException {
- CrashPoints points = points(Promises.DEFAULT);
- List<Boolean> withPower = new ArrayList<>();
- for (int episode = 0; episode < 7; episode++) { withPower.add(ran(points, false).faults().stream().anyMatch(PowerFault.class::isInstance)); }
- assertEquals(List.of(true, true, false, false, false, false, true), withPower);
-}
+    @Test
+    void powerFailuresThatAlwaysFailLeaveRoomForKills() throws IOException {
+        CrashPoints points = points(Promises.DEFAULT);
+        List<Boolean> withPower = new ArrayList<>();
+        for (int episode = 0; episode < 7; episode++) {
+            withPower.add(ran(points, false).faults().stream().anyMatch(PowerFault.class::isInstance));
+        }
+        assertEquals(List.of(true, true, false, false, false, false, true), withPower);
+    }
 
-private List<Scenario> untried(Promises promises) throws IOException {
+    private List<Scenario> untried(Promises promises) throws IOException {
         CrashPoints points = points(promises);
         Scenario survey = generator.draw(0, DISKS, SPEED, points::draw).scenario();
         points.learn(new Strategy.Outcome(survey, run, RunEvents.read(run), QUICK, true));
@@ -95,7 +108,8 @@ private List<Scenario> untried(Promises promises) throws IOException {
             Scenario scenario =
                     generator.draw(all.size(), DISKS, SPEED, points::draw).scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
-            assertNull(scenario.misfit()); assertFalse(scenario.plan().lines().toString().contains("strict"));
+            assertNull(scenario.misfit());
+            assertFalse(scenario.plan().lines().toString().contains("strict"));
             assertEquals(Set.of(), new Hazards(promises, 3).of(scenario));
             all.add(scenario);
         }
@@ -109,8 +123,7 @@ private List<Scenario> untried(Promises promises) throws IOException {
         assertEquals(4, all.size(), "ten visits, of which four are at the busy step");
         assertEquals(
                 "admin compact one", all.get(0).plan().steps().get(0).fault().line());
-        assertEquals(
-                List.of(RENAME, APPEND, REPAIR, APPEND), awaited(all.get(0)));
+        assertEquals(List.of(RENAME, APPEND, REPAIR, APPEND), awaited(all.get(0)));
     }
 
     @Test
@@ -118,8 +131,7 @@ private List<Scenario> untried(Promises promises) throws IOException {
         assertTrue(untried(new Promises(true, 1, Set.of(Hazard.CRASH, Hazard.POWER_FAILURE)))
                         .size()
                 > 1);
-        assertEquals(
-                0, points(new Promises(true, 1, Set.of())).weight(generator.stage(DISKS, SPEED)));
+        assertEquals(0, points(new Promises(true, 1, Set.of())).weight(generator.stage(DISKS, SPEED)));
     }
 
     @Test
