@@ -1,4 +1,4 @@
-# The store of docs/evidence/paxos-benchmark.md, without a mistake. From the root of the repository:
+# The store of planted-bugs/paxos/README.md, without a mistake. From the root of the repository:
 #   ./minos run --system planted-bugs/paxos/system.yaml kill-all
 name: paxos-benchmark
 description: A small store in Python without a leader; each key is a CASPaxos register.

@@ -1,4 +1,4 @@
-# The store of docs/evidence/raft-benchmark.md, without a mistake. From the root of the repository:
+# The store of planted-bugs/raft/README.md, without a mistake. From the root of the repository:
 #   ./minos run --system planted-bugs/raft/system.yaml isolated-leader
 name: raft-benchmark
 description: A small Raft store in Python; consistent reads are confirmed by a quorum or a lease, stale ones are local.

@@ -1,4 +1,4 @@
-"""A key-value store without a leader, with switchable mistakes; see docs/evidence/paxos-benchmark.md."""
+"""A key-value store without a leader, with switchable mistakes; see planted-bugs/paxos/README.md."""
 import argparse
 import os
 import sys

@@ -1,4 +1,4 @@
-"""A Raft key-value store with switchable mistakes; see docs/evidence/raft-benchmark.md. ../system.yaml starts it."""
+"""A Raft key-value store with switchable mistakes; see planted-bugs/raft/README.md. ../system.yaml starts it."""
 import argparse
 import os
 import sys

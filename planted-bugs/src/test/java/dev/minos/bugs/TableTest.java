@@ -47,7 +47,7 @@ final class TableTest {
     @Test
     void aLineSaysInWhichRunWithWhichSeed() {
         String table = Table.row(new Hunted(new StaleRead(), List.of(MISSED, SEEN)));
-        assertTrue(table.endsWith("| 2 of 3 (seed 5) |"), table);
+        assertTrue(table.endsWith("| 2 (seed 5; 3 allowed) |"), table);
     }
 
     @Test

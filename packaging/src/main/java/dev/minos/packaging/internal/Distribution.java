@@ -72,7 +72,9 @@ public final class Distribution {
                 "README.zh.md",
                 "CHANGELOG.md",
                 "ARCHITECTURE.md",
-                "CONTRIBUTING.md")) {
+                "CONTRIBUTING.md",
+                "planted-bugs/raft/README.md",
+                "planted-bugs/paxos/README.md")) {
             copy(name, name);
         }
         List<Path> documents = new ArrayList<>(files(source.resolve("systems"), "[^/]*\\.(md|yaml|json|xml)"));

@@ -60,7 +60,7 @@ class EvidenceTest {
         for (String name : modules) {
             store.append(Files.readString(benchmark.resolve("store/" + name + ".py")));
         }
-        String page = Files.readString(Path.of("../docs/evidence/" + benchmark + "-benchmark.md"));
+        String page = Files.readString(benchmark.resolve("README.md"));
         List<String> rows = Files.readAllLines(benchmark.resolve("mistakes.tsv")).stream()
                 .skip(1)
                 .toList();
