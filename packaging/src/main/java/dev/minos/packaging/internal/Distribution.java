@@ -113,6 +113,7 @@ public final class Distribution {
         new ManPages(version, LocalDate.ofInstant(time, ZoneOffset.UTC))
                 .of(minos)
                 .forEach((name, page) -> archive.add("share/man/man1/" + name, page));
+        archive.add("docs/reference/" + CliReference.FILE, CliReference.of(minos.getCommandSpec()));
         offerNames(minos);
         archive.add("share/bash-completion/completions/minos", AutoComplete.bash("minos", minos));
         archive.add("share/zsh/site-functions/_minos", ZshCompletion.of(minos));

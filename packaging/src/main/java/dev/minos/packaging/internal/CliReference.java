@@ -1,4 +1,4 @@
-package dev.minos.cli;
+package dev.minos.packaging.internal;
 
 import java.util.Collections;
 import java.util.List;
@@ -10,10 +10,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Renders docs/reference/cli.md from picocli's model of the commands. */
+/** Renders the archive's command reference from picocli's model of the commands. */
 final class CliReference {
+    static final String FILE = "cli.md";
+
     private static final String HEAD = """
-            <!-- Generated from the commands' help by CliReferenceTest. Do not edit. -->
             # Commands
 
             Every command takes `--help`; `minos help COMMAND...` prints the same. The [exit codes](run-files.md#exit-codes) are
