@@ -278,6 +278,9 @@ class CheckModelsTest {
             0 acquire nil ok 5;0 release nil ok nil;1 acquire nil ok 5      | 0 | ignores fencing tokens
             0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 0 | returned 4 after
             0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:fence,4 | 0 | returned 4 after
+            0 acquire nil ok 1;0 release nil ok nil;1 acquire nil ok 0      | 0 | returned 0 after
+            0 write 1 ok 1;1 read nil ok 1;1 read nil fail :NoNodeException | 0 | If they found nothing
+            0 write 1 ok 1;1 read nil ok 1;1 read nil fail nil,:error,404   | 0 | If they found nothing
             0 acquire nil ok nil;0 acquire nil ok nil                       | 1 | reentrant
             0 acquire 9 ok 9;0 release 9 ok 9;1 acquire 4 ok 4              | 0 | returned 4 after
             0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 0 | If they found nothing
@@ -304,6 +307,7 @@ class CheckModelsTest {
                 "0 enqueue 1 ok 1;1 dequeue nil fail :timeout;1 dequeue nil ok 1;1 dequeue nil fail :exhausted",
                 "1 read nil fail :not-found;0 write 1 ok :ok;1 cas [2,3] fail nil,:error,:cas-failed;1 read nil ok 1",
                 "0 acquire nil ok 4;1 release nil fail nil;0 release nil ok nil;1 acquire nil ok 5",
+                "1 acquire nil ok 0;1 release nil ok 0;2 acquire nil ok 0",
                 "2 acquire 2 ok 2;2 release 2 ok 2;1 acquire 1 ok 1",
                 "0 acquire nil info nil;5 release nil ok nil"
             })
@@ -328,6 +332,24 @@ class CheckModelsTest {
         history("0 send [[:send,4,7]] ok [[:send,4,[0,7]]]", poll, between, poll);
         check(exit);
         assertSays(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void aConsumerMaySeekInJsonToo(boolean seeks, int exit) throws IOException {
+        String events = """
+                {"process":0,"type":"invoke","f":"send","value":[["send","k",7]]}
+                {"process":0,"type":"ok","f":"send","value":[["send","k",[0,7]]]}
+                """ + """
+                {"process":1,"type":"invoke","f":"assign","value":["k"],"seek-to-beginning?":%s}
+                {"process":1,"type":"ok","f":"assign","value":["k"]}
+                {"process":1,"type":"invoke","f":"poll","value":[["poll"]]}
+                {"process":1,"type":"ok","f":"poll","value":[["poll",{"k":[[0,7]]}]]}
+                """.formatted(seeks).repeat(2);
+        for (String text : List.of(events, "[" + events.replace("}\n{", "},{") + "]")) {
+            file = Files.writeString(directory.resolve("seek"), text);
+            check(exit);
+        }
     }
 
     @Test
@@ -380,6 +402,8 @@ class CheckModelsTest {
         assertSays("spans 60,000 nanoseconds");
         check(1, "--max-staleness=0s");
         assertSays("implausible");
+        check(1, "--measure");
+        assertSays("without --time-unit");
         String rows = "process,f,value,start,end\n0,write,1,0,10\n1,read,,60000,60010\n";
         for (String text :
                 List.of(events, events.replace("}", ".5}"), "[" + events.replace("}\n{", "},{") + "]", rows)) {

@@ -72,7 +72,7 @@ public final class Doubts {
         }
     }
 
-    /** What an acquire returned: a number, or one in a map such as Hazelcast's; not positive if there is none. */
+    /** What an acquire returned: a number, or one in a map such as Hazelcast's; negative if there is none. */
     private static long token(History history, int op) {
         Object result = history.values().get(history.result(op));
         result = echoes(history, op) && Long.valueOf(history.process(op)).equals(result) ? null : result;
@@ -93,7 +93,8 @@ public final class Doubts {
         Queue<Integer> open = new PriorityQueue<>(Comparator.comparingInt(history::completed));
         for (int op = 0; op < history.size(); op++) {
             long now = number.applyAsLong(op);
-            if (now <= 0 || history.outcome(op) != Outcome.OK || deleted.get(history.key(op) + 1)) {
+            boolean isToken = now >= 0 && history.f(op).equals("acquire");
+            if ((now <= 0 && !isToken) || history.outcome(op) != Outcome.OK || deleted.get(history.key(op) + 1)) {
                 continue;
             }
             open.add(op);
@@ -106,7 +107,7 @@ public final class Doubts {
             }
             int before = highest[history.key(op) + 1];
             long earlier = before < 0 ? 0 : number.applyAsLong(before);
-            if (now < earlier || (now == earlier && history.f(op).equals("acquire") && !echoes(history, op))) {
+            if (now < earlier || (now == earlier && now > 0 && isToken && !echoes(history, op))) {
                 warnings.add("the check ignores " + noun + "s, but " + name(history, op) + " returned " + now
                         + " after " + name(history, before) + " had returned " + earlier);
                 return;

@@ -35,6 +35,9 @@ final class JepsenEvents {
     /** A field whose name starts like this, such as {@code fencing_token}, is the field {@code token}. */
     static final String FENCE = "fenc";
 
+    /** It marks the final assign of a Kafka test. */
+    static final String SEEK = "seek-to-beginning?";
+
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
@@ -117,7 +120,7 @@ final class JepsenEvents {
                 case "index" -> index = content instanceof Long n && n == n.intValue() ? n.intValue() : -1;
                 case "version" -> version = content instanceof Long n ? n : -1;
                 case "token" -> token = content instanceof Long n ? n : -1;
-                case "final?", "seek-to-beginning?" -> isFinal |= Boolean.TRUE.equals(content);
+                case "final?", SEEK -> isFinal |= Boolean.TRUE.equals(content);
                 case "actual" -> {
                     actual = content;
                     actualKnown = true;

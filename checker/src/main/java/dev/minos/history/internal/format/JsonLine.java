@@ -65,12 +65,11 @@ final class JsonLine {
             "final?", "token");
 
     /** Each name and its closing quote as a word of at most eight bytes. */
-    private static final long[] NAME_WORDS = NAMES.stream()
-            .mapToLong(name -> ByteSearch.word(Arrays.copyOf((name + '"').getBytes(StandardCharsets.US_ASCII), 8), 0))
-            .toArray();
+    private static final long[] NAME_WORDS =
+            NAMES.stream().mapToLong(name -> word(name + '"')).toArray();
 
-    private static final int FENCE =
-            (int) ByteSearch.word(Arrays.copyOf(JepsenEvents.FENCE.getBytes(StandardCharsets.US_ASCII), 8), 0);
+    private static final int FENCE = (int) word(JepsenEvents.FENCE);
+    private static final long SEEK = word(JepsenEvents.SEEK);
     private static final byte[] FIELD_BY_HASH = fieldByHash();
     /** No event is shorter, and scanning shorter lines would take many times their size in memory. */
     private static final int SHORTEST_EVENT = 24;
@@ -174,7 +173,11 @@ final class JsonLine {
         }
         int close = ByteSearch.endOfPlainText(buffer, from, end);
         at = close + 1;
-        return close == end || buffer[close] != '"' ? -1 : (int) word == FENCE ? TOKEN : IGNORED;
+        return close == end || buffer[close] != '"' || word == SEEK ? -1 : (int) word == FENCE ? TOKEN : IGNORED;
+    }
+
+    private static long word(String text) {
+        return ByteSearch.word(Arrays.copyOf(text.getBytes(StandardCharsets.US_ASCII), 8), 0);
     }
 
     private static int hash(long name) {
@@ -302,10 +305,9 @@ final class JsonLine {
                 throw new IllegalArgumentException("expected a JSON object on each line");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                int field = parser.currentName().startsWith(JepsenEvents.FENCE)
-                        ? TOKEN
-                        : NAMES.indexOf(parser.currentName());
-                parser.nextToken();
+                String name = parser.currentName();
+                boolean seeks = parser.nextToken() == JsonToken.VALUE_TRUE && name.equals(JepsenEvents.SEEK);
+                int field = seeks ? FINAL : name.startsWith(JepsenEvents.FENCE) ? TOKEN : NAMES.indexOf(name);
                 if (field < 0) {
                     parser.skipChildren();
                 } else {

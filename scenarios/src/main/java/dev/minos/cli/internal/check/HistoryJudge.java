@@ -157,7 +157,7 @@ public record HistoryJudge(
                 : own != null && mode == null ? run.verdict(history, results) : run.verdictOfOnly(results);
         List<String> notes = new ArrayList<>(history.notes());
         notes.addAll(found.notes());
-        if (maxStaleness != null
+        if ((maxStaleness != null || depth == Depth.MEASURES)
                 && reading.timeUnit() == null
                 && run == null
                 && (format == Format.JSONL || format == Format.JSON)) {

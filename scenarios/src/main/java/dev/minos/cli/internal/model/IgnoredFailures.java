@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IgnoredFailures {
     private static final Pattern ABSENT = Pattern.compile(
-            "(?i)empty|exhausted|absent|missing|not.?(found|exist)|no.?(such.?)?(key|node|value|element)(?!s)");
+            "(?i)empty|exhausted|absent|missing|\\b404\\b|not.?(found|exist)|no.?(such.?)?(key|node|value|element)(?!s)");
     private static final Pattern DIFFERENT = Pattern.compile("(?i)mismatch|precondition|(cas|compare).?fail");
-    private static final Pattern FAULT = Pattern.compile(
-            "(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum|exception");
+    private static final Pattern FAULT =
+            Pattern.compile("(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum");
     private static final int MAX_OPERATIONS = 100_000;
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -78,7 +78,7 @@ public final class IgnoredFailures {
             case "dequeue" ->
                 error == null
                         || ABSENT.matcher(error).find()
-                        || !FAULT.matcher(error).find();
+                        || !(FAULT.matcher(error).find() || error.matches("(?is).*exception.*"));
             case Operation.READ ->
                 error != null
                         && ABSENT.matcher(error).find()
