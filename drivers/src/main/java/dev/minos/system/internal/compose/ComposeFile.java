@@ -84,9 +84,10 @@ public final class ComposeFile {
                 .map(first::resolveSibling)
                 .toList();
         boolean isListed = given.size() == 1 && has(listed, first);
-        List<String> variables = Commands.concat(
-                root.path("secrets").findValuesAsText("environment"),
-                root.path("configs").findValuesAsText("environment"));
+        List<String> variables = new ArrayList<>();
+        for (String section : List.of("secrets", "configs")) {
+            root.path(section).forEach(one -> variables.addAll(Service.texts(one.path("environment"))));
+        }
         if (isListed && listed.size() > 1) {
             ComposeFile project = resolve(engine, listed);
             project.notes.add(FILES + " names the files " + listed);

@@ -126,6 +126,14 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         project.create(layout.instances());
         long deadline = System.nanoTime() + SLOWER_START * patience.toNanos();
         List<Container> waiting = new ArrayList<>(containers.values());
+        for (Container container : waiting) {
+            String name = container.instance().service().name();
+            if (Roles.any(
+                    layout.file().services(),
+                    other -> Service.HEALTHY.equals(other.dependencies().get(name)))) {
+                deadline += container.healthDelayNanos();
+            }
+        }
         Set<String> healthy = new HashSet<>();
         startup(
                         () -> {},

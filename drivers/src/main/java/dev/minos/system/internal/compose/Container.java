@@ -274,6 +274,12 @@ final class Container implements NodeProcess {
                 && !Waiting.until(() -> !now.hasProcess(), Duration.ofSeconds(2));
     }
 
+    /** How long its start period and the next health check may take. */
+    long healthDelayNanos() throws IOException {
+        JsonNode settings = engine.inspect("container", container).at("/Config/Healthcheck");
+        return settings.path("StartPeriod").asLong() + settings.path("Interval").asLong(HEALTH_NANOS);
+    }
+
     /** What the engine says. Podman checks only under systemd, so there Minos runs the check when it is due. */
     boolean isHealthy() throws IOException {
         JsonNode inspected = engine.inspect("container", container);

@@ -210,7 +210,8 @@ final class HostFiles {
                 for (int i = 0; i < texts.size(); i++) {
                     // A relative path may start in any working directory.
                     List<Path> paths = Stream.of(texts.get(i).split("(?m)^\\s*#.*|\\becho [^;&|>\\n]*|[^\\w./-]"))
-                            .map(word -> Path.of(word).normalize())
+                            .map(word -> Path.of(word.replaceFirst("^(\\.\\./)+", ""))
+                                    .normalize())
                             .distinct()
                             .toList();
                     for (Path file : files) {

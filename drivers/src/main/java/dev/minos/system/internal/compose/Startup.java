@@ -170,7 +170,7 @@ final class Startup {
         Stream<String> inline = find(Product.UNKNOWN.rule("inline-secret"), text);
         return Stream.of(secrets.values().stream(), values(Product.UNKNOWN.rule("secret")), inline)
                 .flatMap(values -> values.flatMap(String::lines).map(String::strip))
-                .filter(word -> !word.matches("(?i).{0,3}|true|false|null|none"));
+                .filter(word -> !word.matches("(?i).{0,3}|true|false|null|none|debug|info|warn|error|fatal|panic"));
     }
 
     private String expanded(String value) {

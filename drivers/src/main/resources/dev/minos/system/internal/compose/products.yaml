@@ -38,9 +38,9 @@ rules:
   secret: "(?i:(?=--?\\w|[\\w.-]++[\"']?[ \\t]*[:=])(?![\\w.-]*(empty|random|serializer|converter))\
     (?=[\\w.-]*(passw(or)?d|secret|(pass(phrase)?|pwd?|token|key|auth|credential|cookie|salt|encrypt)s?(?![a-z])))[\\w.-]+\
     (?<!file|path|dir|location|ttl|timeout|size|length|method|mode|type|plugin|encryption|enabled|host|port|user|name)\
-    |requirepass|masterauth|primaryauth|sentinel-pass|auth-pass \\S+|(password|identified by)(?= +['\"])|^[ \\t]*password)"
-  # A password in a URL, or in a rule of Redis' access control list.
-  inline-secret: '(?:://[^\s:/@]*:(?=[^\s/@$]+@)|\buser \S+ on .*?>(?!/))([^\s@"'']+)'
+    |PGPASSWORD_(?!FILE)\\w+|requirepass|masterauth|primaryauth|sentinel-pass|auth-pass \\S+|(password|identified by)(?= +['\"])|^[ \\t]*password)"
+  # A password in a URL, in a rule of Redis' access control list, in an HTTP header, or after a user's name in an option.
+  inline-secret: '(?:://[^\s:/@]*:(?=[^\s/@$]+@)|\buser \S+ on .*?>(?!/)|\bBearer |(?:--user[ =]| -u |\buser add )\W?\w+:(?!\d+\s))([^\s@"'']+)'
   # An arbiter may be appointed by hand, and look like any other member until it is asked.
   suspect-name: '(?i).*(arbit|witness).*|(.*\W)?arb\d*'
 
@@ -126,7 +126,7 @@ products:
   alone: true
   unsupported:
     asynchronous replication: '(?i)\bchange\s+master\s+to\b|^(MARIADB|MYSQL)_(MASTER_HOST|REPLICATION_MODE)='
-    Percona XtraDB or MySQL in place of MariaDB: '^@image (?!.*mariadb).*(percona|xtradb|pxc|mysql)'
+    Percona XtraDB or MySQL in place of MariaDB: '\A(?![\s\S]*^@image .*mariadb)[\s\S]*^@image .*(percona|xtradb|pxc|mysql)'
   volatile: {sets innodb_flush_log_at_trx_commit to 0: 'flush.log.at.trx.commit\W+0'}
   cluster: ['(--)?wsrep.cluster.name|(MARIADB_GALERA_)?CLUSTER_NAME']
   ports: {client: ['(--)?port', MARIADB_PORT_NUMBER, MYSQL_TCP_PORT]}

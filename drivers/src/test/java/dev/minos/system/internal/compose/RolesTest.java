@@ -162,6 +162,26 @@ class RolesTest {
         assertEquals(plain, roles.masked(plain));
     }
 
+    @Test
+    void loginsAreMaskedButTheWordsOfACrashAreNot() throws IOException {
+        Roles roles = Projects.roles(directory, """
+                services:
+                  a:
+                    image: spilo
+                    command: etcdctl --user root:second; curl -H 'Authorization:Bearer third'
+                    environment: {PGPASSWORD_SUPERUSER: first, AUTH_LOG_LEVEL: error, ON_BAD_TOKEN: panic}
+                """);
+
+        assertEquals("fatal error: panic: *** *** ***", roles.masked("fatal error: panic: first second third"));
+    }
+
+    @Test
+    void anImageBuiltFromMariadbMayBeCalledMysql() throws IOException {
+        recognize("a: {image: shop-mysql, build: {context: ., dockerfile_inline: FROM mariadb}}");
+
+        assertEquals("mariadb", system);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             false | 1 | a: {image: redis}
