@@ -91,7 +91,7 @@ public interface Disk extends AutoCloseable {
     /** Makes everything durable. */
     void sync() throws IOException;
 
-    /** Whether reads now return only durable data, with each file read through the path that the node uses. */
+    /** Whether the path that the node uses now shows only durable names and sizes, and in a sample of files, data. */
     boolean showsOnlyWhatIsDurable() throws IOException;
 
     /** How many requests, other than those of {@link #look}, such a fault has affected so far. */

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * mounts again. sync(2) and sync_file_range(2) do not reach a file system in user space and make nothing durable.
  */
 public final class VolatileDisk implements Disk {
+    /** Of the files that a power failure changed. Reading all of a store would keep it down for long. */
+    private static final int MOST_SUMMED = 8;
+
     private final Path directory;
     private final Path store;
     private final Tree tree;
@@ -58,6 +62,9 @@ public final class VolatileDisk implements Disk {
     private @Nullable PathMatcher holding;
     /** The file whose fsync stands still. */
     private @Nullable Inode victim;
+
+    /** The paths that the last power failure changed. */
+    private Set<String> lastUnsynced = Set.of();
 
     private boolean open = true;
 
@@ -184,6 +191,7 @@ public final class VolatileDisk implements Disk {
 
     private Loss fail(@Nullable Random random) throws IOException {
         session.end();
+        lastUnsynced = steps.unsynced();
         Loss loss = locked(() -> random == null ? drop() : tear(random));
         session = mount();
         return loss;
@@ -300,7 +308,8 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public synchronized boolean showsOnlyWhatIsDurable() throws IOException {
-        SortedMap<String, String> durable = new TreeMap<>();
+        SortedMap<String, Long> sizes = new TreeMap<>();
+        Map<String, String> sums = new TreeMap<>();
         lock.lock();
         try {
             for (Map.Entry<String, Inode> file : tree.files().entrySet()) {
@@ -308,7 +317,13 @@ public final class VolatileDisk implements Disk {
                 if (content == null || content.isVolatile()) {
                     return false;
                 }
-                durable.put(file.getKey(), content.checksum());
+                sizes.put(file.getKey(), content.size());
+                // A path cannot hold other characters in every locale.
+                if (lastUnsynced.contains(file.getKey())
+                        && sums.size() < MOST_SUMMED
+                        && file.getKey().matches("[ -~]+")) {
+                    sums.put(file.getKey(), content.checksum());
+                }
             }
         } finally {
             lock.unlock();
@@ -316,7 +331,12 @@ public final class VolatileDisk implements Disk {
         // Read errors are meant for the node, which is down.
         troubles.suspend();
         try {
-            return durable.equals(DiskObserver.sums(directory));
+            for (Map.Entry<String, String> sum : sums.entrySet()) {
+                if (!sum.getValue().equals(DiskObserver.checksum(directory.resolve(sum.getKey())))) {
+                    return false;
+                }
+            }
+            return sizes.equals(DiskObserver.sizes(directory));
         } finally {
             troubles.resume();
         }

@@ -38,13 +38,15 @@ public record Entry(
      * @param faults their first words, such as {@code isolate}
      * @param omitted what it cannot try, each with the reason
      * @param needsFailover whether it passes only if another node has taken over from a leader
+     * @param needsCrashPoint whether it passes only if a fault has struck at a step
      */
     public record Scope(
             List<String> workloads,
             List<String> faults,
             List<String> events,
             List<String> omitted,
-            boolean needsFailover) {}
+            boolean needsFailover,
+            boolean needsCrashPoint) {}
 
     /**
      * @param choices what the generator chose

@@ -301,6 +301,12 @@ public final class Scope {
                 .filter(event -> repertoire.events().contains(event) && !unlisted.contains(event))
                 .map(Trigger.Event::text)
                 .toList();
-        return new Entry.Scope(List.copyOf(repertoire.workloads().keySet()), faults, events, lines, needsFailover());
+        return new Entry.Scope(
+                List.copyOf(repertoire.workloads().keySet()),
+                faults,
+                events,
+                lines,
+                needsFailover(),
+                wish.onlyCrashPoints());
     }
 }

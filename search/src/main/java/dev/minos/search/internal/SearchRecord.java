@@ -222,6 +222,18 @@ public final class SearchRecord {
         return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
     }
 
+    /** A line on how far the crash points got; none if no step was learned. */
+    public List<String> crashPoints() {
+        return steps.isEmpty()
+                ? List.of()
+                : List.of("Faults struck at " + struck() + " of the " + count(steps.size(), "step")
+                        + " by which the store changed its files.");
+    }
+
+    private long struck() {
+        return steps.values().stream().filter(faults -> !faults.isEmpty()).count();
+    }
+
     /** Episodes with a verdict, by each learned step and then by the fault that struck there. */
     Map<String, Map<String, Long>> steps() {
         return steps;
@@ -247,6 +259,9 @@ public final class SearchRecord {
         if (passedWithFaults * 3 < withFaults) {
             return passedWithFaults + " of " + count(withFaults, "episode")
                     + " with faults passed, and none failed; a third of them must pass";
+        }
+        if (struck() == 0 && scopes.stream().anyMatch(Entry.Scope::needsCrashPoint)) {
+            return "no fault struck at a step by which the store changes the files of its data directory";
         }
         return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover)
                 ? "no other node took over from a leader in an episode that passed; if none is meant to, add"

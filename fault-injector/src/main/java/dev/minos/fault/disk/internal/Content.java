@@ -51,7 +51,7 @@ public final class Content implements AutoCloseable {
                 file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
-    long size() {
+    public long size() {
         return size;
     }
 

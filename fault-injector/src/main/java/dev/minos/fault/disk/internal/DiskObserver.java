@@ -22,9 +22,9 @@ public final class DiskObserver {
             try dd if=/dev/zero of="$0" bs=4096 count=1 conv=notrunc,nocreat status=none
             try dd if="$0" of=/dev/null bs=4096 count=1 status=none""";
     private static final String FSYNC = "try sync \"$0\"";
-    private static final String SUMS = """
-            cd "$0" && find . -type f ! -size +%1$dc -exec md5sum -z {} + && find . -type f -size +%1$dc -exec sh -c '
-              for file; do printf "%%.32s  %%s\\0" "$(head -c %1$d "$file" | md5sum)" "$file"; done' sh {} +""".formatted(Content.SUMMED_BYTES);
+    private static final String SIZES = "find \"$0\" -type f -printf '%s %P\\0'";
+    private static final String SUM = "head -c " + Content.SUMMED_BYTES + " \"$0\" | md5sum";
+
     /** A slow fsync may be given any delay, and a disk may hold much. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -73,16 +73,20 @@ public final class DiskObserver {
         throw new IOException("cannot probe the disk: " + line);
     }
 
-    /** The {@link Content#checksum} of each file under the directory, by its path there. */
-    public static SortedMap<String, String> sums(Path directory) throws IOException {
-        SortedMap<String, String> sums = new TreeMap<>();
-        for (String line : shell(SUMS, directory).split("\0", -1)) {
+    /** The size of each file under the directory, by its path there. */
+    public static SortedMap<String, Long> sizes(Path directory) throws IOException {
+        SortedMap<String, Long> sizes = new TreeMap<>();
+        for (String line : shell(SIZES, directory).split("\0", -1)) {
             if (!line.isBlank()) {
-                // "sum  ./path"
-                int name = line.indexOf("  ./");
-                sums.put(line.substring(name + 4), line.substring(0, name));
+                String[] parts = line.split(" ", 2);
+                sizes.put(parts[1], Long.valueOf(parts[0]));
             }
         }
-        return sums;
+        return sizes;
+    }
+
+    /** See {@link Content#checksum}. */
+    public static String checksum(Path file) throws IOException {
+        return shell(SUM, file).split(" ", 2)[0];
     }
 }

@@ -22,7 +22,7 @@ public final class Steps implements DiskSteps {
     /** Some faults cannot complete before the operation does: a thread that waits for the disk cannot be paused. */
     private static final long HOLD_NANOS = Duration.ofMillis(500).toNanos();
 
-    /** The next fsync would cover up a failed one, so it is held this long for a power failure that may follow. */
+    /** The file's next fsync would cover up a failed one, so it is held this long for a power failure. */
     private static final long AFTER_ERROR_NANOS = Duration.ofMillis(150).toNanos();
 
     private static final long KILL_NANOS = Duration.ofSeconds(5).toNanos();
@@ -39,6 +39,7 @@ public final class Steps implements DiskSteps {
 
     private @Nullable Fate fate;
     private @Nullable Inode torn;
+    private @Nullable Inode failed;
     private long errorNanos = System.nanoTime() - AFTER_ERROR_NANOS;
 
     private record Hold(FileStep step, Inode inode, BooleanSupplier lasts, long sinceNanos) {}
@@ -52,7 +53,12 @@ public final class Steps implements DiskSteps {
     FileStep begin(String operation, String path, Inode inode) {
         FileStep step = new FileStep(operation, FileStep.masked(path), inode.lastStep);
         inode.lastStep = operation + " " + step.path();
-        hold(step, inode, () -> operation.equals("fsync") && System.nanoTime() - errorNanos < AFTER_ERROR_NANOS);
+        hold(
+                step,
+                inode,
+                () -> operation.equals("fsync")
+                        && inode.equals(failed)
+                        && System.nanoTime() - errorNanos < AFTER_ERROR_NANOS);
         if (listener != null) {
             hold(step, inode, listener.apply(step));
         } else if (unheard.size() < MOST_STEPS) {
@@ -121,6 +127,7 @@ public final class Steps implements DiskSteps {
             first.run();
             fate = chosen;
             errorNanos = chosen == Fate.ERROR ? System.nanoTime() : errorNanos;
+            failed = hold.inode();
             torn = chosen == Fate.TEAR ? hold.inode() : null;
             return hold.step();
         } finally {

@@ -22,7 +22,8 @@ public record FileStep(String operation, String path, String previous) {
     /** The key of the step in the evidence of a fault that struck there. */
     public static final String EVIDENCE = "step";
 
-    private static final String NUMBER = "(?<!\\p{Alnum})(?:\\p{Alpha}*+\\d\\p{Alnum}*+|[a-f]{4,}+(?!\\p{Alnum}))";
+    private static final String NUMBER = "(?<!\\p{Alnum})(?:\\p{Alpha}*+\\d\\p{Alnum}*+"
+            + "|(?:[a-f]{4,}+|(?<=\\.)(?!db\\b)[a-f]{2,3}+)(?!\\p{Alnum}))";
     private static final Pattern NUMBERS = Pattern.compile(NUMBER + "(?:[-_.]" + NUMBER + ")*");
     private static final Pattern SPECIAL = Pattern.compile("[^\\w./-]");
 

@@ -17,6 +17,7 @@ class FileStepTest {
         assertEquals("wal/N.wal", FileStep.masked("wal/0000000a-000001f0.wal"));
         assertEquals("N/log_N", FileStep.masked("3f2a-beef-77c1/log_12-40"));
         assertEquals("db/a_b_", FileStep.masked("db/a b*"));
+        assertEquals("raft.db/log.N", FileStep.masked("raft.db/log.aad"));
         assertEquals(".", FileStep.masked(""));
     }
 

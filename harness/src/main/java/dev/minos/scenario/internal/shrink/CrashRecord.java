@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.shrink;
 
+import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
     private static final int MOST_TOLD = 10;
-    private static final long AFTERMATH_NANOS = 1_500_000_000;
+    private static final long AFTERMATH_NANOS = 700_000_000;
 
     /**
      * @param count zero if it came only before the run
@@ -36,11 +37,18 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
                 .filter(fault -> fault.inForce() || fault.evidence().containsKey(FileStep.EVIDENCE))
                 .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
                 .toList();
+        // A fault counts as healed once the process runs, which is before it has recovered.
+        List<RunEvents.Event> restarts = RunEvents.read(run).events().stream()
+                .filter(event -> event.kind().equals(Trigger.Event.RESTART.text()))
+                .toList();
         List<Seen> seen = new ArrayList<>();
         RunFiles.object(run.resolve(RunEvents.STEPS)).forEachEntry((step, facts) -> {
+            long first = facts.path("first").asLong();
+            boolean isRecovering = restarts.stream()
+                    .anyMatch(event -> event.fromNanos() < first && first - AFTERMATH_NANOS < event.toNanos());
             FaultWindow cause = faults.stream()
-                    .filter(fault -> fault.fromNanos() < facts.path("first").asLong())
-                    .filter(fault -> facts.path("first").asLong() - AFTERMATH_NANOS < fault.toNanos())
+                    .filter(fault -> fault.fromNanos() < first)
+                    .filter(fault -> isRecovering || first - AFTERMATH_NANOS < fault.toNanos())
                     .reduce((earlier, later) -> later)
                     .orElse(null);
             seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), cause));

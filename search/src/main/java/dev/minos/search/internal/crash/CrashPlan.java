@@ -100,7 +100,7 @@ final class CrashPlan {
         if (crash == Crash.ERROR) {
             // A store may stop serving after an error, so it is restarted. Its page cache goes too, since after a
             // failed fsync that shows data which the disk lacks.
-            steps.add(When.instead(step.operation().equals("fsync") ? WRITING / 5 : 2 * WRITING)
+            steps.add(When.instead(step.operation().equals("fsync") && map.isBusy(step) ? WRITING / 5 : 2 * WRITING)
                     .inject(restart(IT), 1));
         } else if (isLast || crash == Crash.TEAR) {
             // Otherwise the next visit does this.
@@ -156,9 +156,17 @@ final class CrashPlan {
 
     /** Once the store has taken some writes again. */
     private When written() {
-        return steps.isEmpty() || !stage.repertoire().events().contains(Trigger.Event.WRITE)
-                ? When.then(steps.isEmpty() ? 0 : serving())
-                : When.then(0).on(Trigger.Event.WRITE, WRITING / 2, LONGEST_WAIT / 2 + patience());
+        long limit = LONGEST_WAIT / 2 + patience();
+        if (steps.isEmpty()) {
+            return When.then(0);
+        }
+        if (stage.repertoire().events().contains(Trigger.Event.WRITE)) {
+            return When.then(0).on(Trigger.Event.WRITE, WRITING / 2, limit);
+        }
+        return map.busiest()
+                .filter(step -> map.interval(step) < WRITING)
+                .map(step -> When.then(0).on(Trigger.Event.FILE, step.text(), WRITING, limit))
+                .orElse(When.then(serving()));
     }
 
     private static Fault again(FaultWindow fault) {

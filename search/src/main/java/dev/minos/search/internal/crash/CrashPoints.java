@@ -4,7 +4,9 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
+import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
@@ -31,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class CrashPoints implements Strategy {
 
     private static final double SHARE = 0.3;
+
+    /** Where chains of elections claim less. */
+    private static final double SHARE_WITHOUT_ELECTIONS = 0.45;
+
     private static final int VISITS = 6;
 
     /** Each visit costs a restart or two, and an episode should end before later writes hide what the first one did. */
@@ -42,12 +48,16 @@ public final class CrashPoints implements Strategy {
     private final Set<Setup> working = new HashSet<>();
     private final Map<Visit, Integer> tried = new HashMap<>();
     private final Map<FileStep, Integer> visited = new HashMap<>();
+    private final Map<String, Integer> acted = new HashMap<>();
     private final Map<Plan, List<Visit>> running = new HashMap<>();
 
     /** A store that fails at any power failure would never get to its other steps, so such a failure suspends them. */
     private int failuresInARow;
 
     private int withoutPower;
+
+    /** In the episode that ended last. */
+    private boolean hasStruck;
 
     /**
      * @param isStrict whether some power failures lose what only a strict disk loses
@@ -87,7 +97,10 @@ public final class CrashPoints implements Strategy {
     public double share(Stage stage) {
         // A visit costs a cluster several times as much, so the share is saved for the single node that is due.
         boolean isDue = stage.cluster().nodes() == 1 || wish(stage.repertoire()).nodes() > 1;
-        return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? SHARE : 0;
+        boolean elects =
+                stage.repertoire().reportsLeader() && stage.repertoire().sizes().get(0) > 1;
+        double share = elects ? SHARE : SHARE_WITHOUT_ELECTIONS;
+        return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? share : 0;
     }
 
     /** A single node has been started for this strategy, and is of little use to the others. */
@@ -122,23 +135,29 @@ public final class CrashPoints implements Strategy {
         Setup setup = new Setup(stage.cluster());
         StepMap map = map(setup);
         CrashPlan plan = new CrashPlan(stage, rules, map, crashes(stage));
-        boolean isFirst = drawn.merge(setup, 1, Integer::sum) == 1;
-        if ((isFirst && (setup.isSingle() || drawn.size() == 1))
+        int number = drawn.merge(setup, 1, Integer::sum);
+        if ((number == 1 && (setup.isSingle() || drawn.size() == 1))
                 || visits(stage).findAny().isEmpty()) {
             return plan.survey(setup.isSingle() || drawn.size() == 1);
         }
         Comparator<Visit> order = Comparator.comparingInt(this::tries)
                 .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))
-                .thenComparing(visit -> map.isVariant(visit.step()))
-                // Many steps of a recovery follow only from an accident of timing.
-                .thenComparing(visit -> Cause.of(map.cause(visit.step())).compareTo(Cause.OPERATION) > 0);
+                .thenComparing(visit -> map.isDoubtful(visit.step()))
+                .thenComparingInt(visit -> acted.getOrDefault(StepMap.action(visit.step()), 0))
+                // Until a new file is renamed or an old one goes, a crash seldom matters.
+                .thenComparing(visit -> !visit.step().text().matches(".*\\b(rename|truncate|delete) .*"));
+        // The load that rare steps need would soon repair what a busy one loses, so every third episode has none.
+        boolean isAllBusy = setup.isSingle()
+                && !setup.snapshotsOften()
+                && number % 3 == 2
+                && (!hasMore(stage) || visits(stage).anyMatch(visit -> visit.setup() != null && tries(visit) < 2));
         long affordable =
                 RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
         long count = Math.max(2, Math.min(setup.isSingle() ? VISITS : VISITS / 2, affordable));
         List<Visit> visits = new ArrayList<>();
         for (long left = count; left > 0; left--) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
-            boolean isBusy = left <= (setup.snapshotsOften() ? 1 : (count + 1) / 3);
+            boolean isBusy = isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
             Visit visit = visits(stage)
                     .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy)
                             .thenComparing(order))
@@ -164,11 +183,7 @@ public final class CrashPoints implements Strategy {
 
     private List<Crash> crashes(Stage stage) {
         List<Crash> all = CrashPlan.crashes(stage, rules.promises());
-        return withoutPower > 0 && all.contains(Crash.KILL)
-                ? all.stream()
-                        .filter(crash -> crash == Crash.KILL || crash == Crash.ERROR)
-                        .toList()
-                : all;
+        return withoutPower > 0 && all.contains(Crash.KILL) ? List.of(Crash.KILL) : all;
     }
 
     private int tries(Visit visit) {
@@ -177,6 +192,7 @@ public final class CrashPoints implements Strategy {
 
     private void count(Visit visit, int times) {
         tried.merge(visit, times, Integer::sum);
+        acted.merge(StepMap.action(visit.step()), times, Integer::sum);
         visited.merge(visit.step(), times, Integer::sum);
     }
 
@@ -195,27 +211,33 @@ public final class CrashPoints implements Strategy {
         if (!run.faults().isEmpty()) {
             working.add(setup);
         }
+        List<String> strikes = new ArrayList<>(run.struck().stream()
+                .map(strike -> strike.replace(" strict at ", " at "))
+                .toList());
         for (Visit visit : running.getOrDefault(any.scenario().plan(), List.of())) {
-            if (run.struck().stream()
-                    .noneMatch(strike -> strike.endsWith(" at " + visit.step().text()))) {
+            if (strikes.remove(FaultKind.of(visit.crash().of(Target.Role.ALL, 0, false))
+                            .verb() + " at " + visit.step().text())) {
+                map(setup).struck(visit.step());
+            } else {
                 count(visit, -1);
                 // After a failure, it may only have lacked its turn.
-                if (any.hasPassed() || run.struck().isEmpty()) {
+                if (run.struck().isEmpty() || (any.hasPassed() && !map(setup).isBusy(visit.step()))) {
                     map(setup).missed(visit.step());
                 }
             }
         }
+        hasStruck = !run.struck().isEmpty();
     }
 
     @Override
     public boolean ended(Outcome own) {
-        running.remove(own.scenario().plan());
+        boolean isSurvey = running.remove(own.scenario().plan()) == null;
         if (own.scenario().faults().stream().anyMatch(PowerFault.class::isInstance)) {
             failuresInARow = own.hasPassed() ? 0 : failuresInARow + 1;
             withoutPower = 4 * (failuresInARow - 1);
         } else {
             withoutPower--;
         }
-        return map(new Setup(own.scenario())).reachable().findAny().isPresent();
+        return isSurvey ? map(new Setup(own.scenario())).busiest().isPresent() : hasStruck;
     }
 }

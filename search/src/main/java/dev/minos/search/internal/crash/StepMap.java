@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class StepMap {
         final Map<Cause, Seen> guesses = new EnumMap<>(Cause.class);
         long count;
         int misses;
+        boolean hasCome;
     }
 
     void learn(CrashRecord run, int nodes, Duration took) {
@@ -49,18 +51,16 @@ final class StepMap {
                 .sorted(Comparator.comparingLong(step -> of(step).count));
     }
 
-    /** Null for the load alone, and for a step that is not known. */
+    /** Null for the load alone, which is also the last guess. */
     @Nullable
     FaultWindow cause(FileStep step) {
         List<Seen> guesses = List.copyOf(of(step).guesses.values());
-        return guesses.isEmpty()
-                ? null
-                : guesses.get(misses(step) % guesses.size()).cause();
+        return misses(step) < guesses.size() ? guesses.get(misses(step)).cause() : null;
     }
 
-    /** The mean time between two of them, in milliseconds; 0 if it has not come twice. */
+    /** The mean time between two of them, in milliseconds. */
     long interval(FileStep step) {
-        return of(step).count < 2 ? 0 : millis / of(step).count;
+        return millis / Math.max(1, of(step).count);
     }
 
     /** Whether it is among the most frequent, which carry the clients' writes. */
@@ -68,13 +68,28 @@ final class StepMap {
         return steps.values().stream().allMatch(other -> other.count <= 3 * of(step).count);
     }
 
-    /** Whether the same change of a name mostly follows another step. Then this order may be an accident of timing. */
-    boolean isVariant(FileStep step) {
-        return !Set.of("write", "fsync").contains(step.operation())
+    /** Whether it may have come only by an accident of timing, or only once in a node's life. */
+    boolean isDoubtful(FileStep step) {
+        Cause cause = Cause.of(cause(step));
+        boolean isVariant = !Set.of("write", "fsync").contains(step.operation())
                 && steps.keySet().stream()
-                        .anyMatch(other -> other.operation().equals(step.operation())
-                                && other.path().equals(step.path())
-                                && of(other).count > 3 * of(step).count);
+                        .anyMatch(other -> action(other).equals(action(step)) && of(other).count > 3 * of(step).count);
+        return isVariant || (cause == Cause.LOAD ? of(step).count < 2 : cause != Cause.OPERATION);
+    }
+
+    /** The step without its context. */
+    static String action(FileStep step) {
+        return step.operation() + " " + step.path();
+    }
+
+    /** The most frequent one. */
+    Optional<FileStep> busiest() {
+        return reachable().reduce((rarer, next) -> next);
+    }
+
+    /** A step that has come when it was awaited gets another try after its next miss. */
+    void struck(FileStep step) {
+        of(step).hasCome = true;
     }
 
     int misses(FileStep step) {
@@ -82,7 +97,8 @@ final class StepMap {
     }
 
     void missed(FileStep step) {
-        of(step).misses++;
+        of(step).misses += of(step).hasCome ? 0 : 1;
+        of(step).hasCome = false;
     }
 
     private Known of(FileStep step) {

@@ -73,6 +73,7 @@ final class CrashPointsTest {
 
     private static List<String> awaited(Scenario scenario) {
         return scenario.triggers().stream()
+                .filter(trigger -> trigger.delay().isZero())
                 .map(Trigger::argument)
                 .filter(step -> !step.isEmpty())
                 .toList();
