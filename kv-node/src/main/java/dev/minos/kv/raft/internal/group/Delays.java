@@ -45,6 +45,7 @@ public final class Delays {
     private int slightlyLate;
 
     private long restsUntil;
+    private long tooSlowUntil;
 
     /** An index that follows the end of the log. */
     private final class Index {
@@ -52,13 +53,15 @@ public final class Delays {
         long waiting;
         long took;
         long movedAt;
+        boolean isKnown;
 
         void sample(long current) {
             if (current != value) {
                 // When a member is first seen, nothing tells since when it has had the entry.
-                took = value < 0 ? 0 : age(current);
+                took = isKnown ? age(current) : 0;
                 movedAt = samples;
             }
+            isKnown = true;
             value = current;
             waiting = age(current + 1);
         }
@@ -87,6 +90,13 @@ public final class Delays {
                 (id, index) -> synced.computeIfAbsent(id, first -> new Index()).sample(index));
         applied.sample(appliedIndex);
         ends[(int) (samples++ % ends.length)] = last;
+        long standstill = Math.min(applied.waiting, samples - applied.movedAt);
+        if (standstill > 2 * limit || applied.delay() > 3 * limit) {
+            // The delay drops after each slow sync, which is no recovery.
+            tooSlowUntil = samples + 3 * limit;
+        } else if (applied.delay() <= limit) {
+            tooSlowUntil = 0;
+        }
     }
 
     /** Before each sample, with the time by which it is overdue. */
@@ -136,8 +146,7 @@ public final class Delays {
 
     /** Whether writes complete here in good time, whoever is to blame if not. */
     public synchronized boolean commits() {
-        long standstill = Math.min(applied.waiting, samples - applied.movedAt);
-        return standstill <= 2 * limit && applied.delay() <= 3 * limit;
+        return samples >= tooSlowUntil;
     }
 
     /** Whether this node is slow, and a quorum of the others is far faster. */

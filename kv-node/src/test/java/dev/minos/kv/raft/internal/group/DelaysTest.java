@@ -52,6 +52,27 @@ final class DelaysTest {
     }
 
     @Test
+    void theFirstEntryOfAClusterCountsLikeAnyOther() {
+        Delays delays = new Group().delays;
+        for (long now = 0; now < 30; now++) {
+            delays.sample(0, -1, Map.of("n0", -1L, "n1", now / 15 - 1, "n2", now / 15 - 1));
+            assertFalse(delays.holdsBack(members -> members.size() > 1));
+        }
+    }
+
+    @Test
+    void healthDoesNotFlapWithEachSync() {
+        for (int sync = 1; sync < 40; sync++) {
+            Group group = new Group(sync, sync, sync);
+            assertFalse(group.deposesWithin(3 * sync));
+            for (int i = 0; i < 3 * sync; i++) {
+                group.step();
+                assertEquals(sync <= 12, group.delays.commits(), "sync " + sync);
+            }
+        }
+    }
+
+    @Test
     void aSlowFollowerIsNoSuccessorEvenJustAfterASync() {
         Group group = new Group(1, 8, 1);
         assertFalse(group.deposesWithin(8));
