@@ -6,6 +6,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Futility;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
@@ -21,6 +22,7 @@ import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.search.internal.crash.CrashPoints;
 import java.io.IOException;
@@ -173,6 +175,7 @@ final class Episodes {
         ClusterSettings settings = use.settings();
         if (settings == null
                 || isOutdated(use)
+                || isSpare(use, settings)
                 || use.isUsedUp(startUp, system.sizes().size() > 1)) {
             long timeout = canHurry() ? elections.timeout(startUp) : 0;
             Strategy first = scheduler.peek(one -> generator.preview(timeout, speed(), one.wish(scope.repertoire())));
@@ -194,6 +197,14 @@ final class Episodes {
                 }
             }
         }
+    }
+
+    /** Whether a single node has had what it was started for. Random faults tell more on a cluster. */
+    private boolean isSpare(ClusterUse use, ClusterSettings settings) {
+        return settings.nodes() == 1
+                && system.sizes().size() > 1
+                && !use.isFresh()
+                && scheduler.peek(any -> generator.stage(settings, speed())).equals(combinations);
     }
 
     private Next burst(Kind kind, long number, ClusterSettings settings, String workload) {
@@ -320,6 +331,8 @@ final class Episodes {
             elections.adapt(gap != null && result.conclusion() != Conclusion.VIOLATED);
         }
         elections.learnRestart(events);
+        scope.learn(FaultWindow.steps(new RunDirectory(result.directory()).faults()));
+        generator.restrictTo(scope.repertoire().faults());
         use.add(result.took());
         Duration leastTimeout = pace.leastTimeout();
         boolean isMeasuring = episode.kind() == Kind.MEASURING;

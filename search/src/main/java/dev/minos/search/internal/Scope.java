@@ -16,6 +16,7 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
@@ -26,6 +27,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What a search can try on one system and machine, and why it cannot try the rest. Safe for use by many threads. */
 public final class Scope {
+    private static final int MOST_FAILURES = 3;
+
     private final SearchedSystem system;
     /** What is left out, by the reason. */
     private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
@@ -44,6 +48,8 @@ public final class Scope {
     private final List<AdminFault> operations = new ArrayList<>();
 
     private final Wish wish;
+    private final Set<String> effective = new HashSet<>();
+    private final Map<String, Integer> failures = new HashMap<>();
     private volatile Repertoire repertoire;
 
     /**
@@ -183,6 +189,21 @@ public final class Scope {
 
     private void omit(String what, String reason) {
         omitted.computeIfAbsent(reason, unused -> new LinkedHashSet<>()).add(what);
+    }
+
+    /** Gives up a kind of fault that keeps failing and has never taken effect, such as a clock that the store bypasses. */
+    synchronized void learn(List<FaultWindow> log) {
+        log.stream().filter(FaultWindow::inForce).forEach(fault -> effective.add(FaultKind.nameOf(fault.fault())));
+        for (FaultWindow fault : log) {
+            String verb = FaultKind.nameOf(fault.fault());
+            if (fault.phase().equals("failed")
+                    && !effective.contains(verb)
+                    && failures.merge(verb, 1, Integer::sum) == MOST_FAILURES) {
+                repertoire.faults().stream()
+                        .filter(template -> template.verb().equals(verb))
+                        .forEach(template -> exclude(template, String.valueOf(fault.reason())));
+            }
+        }
     }
 
     /** Some obstacles show only in a running cluster. */

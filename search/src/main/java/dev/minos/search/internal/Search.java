@@ -272,7 +272,11 @@ public final class Search {
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
         CrashRecord crashes = CrashRecord.read(run);
+        Entry.Scope before = scope.entry();
         String gap = episodes.ended(job.use, next, result, events);
+        if (!before.equals(scope.entry())) {
+            directory.add(Entry.of(scope.entry()));
+        }
         warn(number, result);
         adaptJobs(next, result);
         Set<FailureKind.Category> excused = result.observations().interrupted()

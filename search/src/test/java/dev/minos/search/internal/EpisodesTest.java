@@ -14,6 +14,7 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -150,5 +151,22 @@ final class EpisodesTest {
                 .needsFailover());
         assertFalse(scope(THREE, FaultFamily.PARTITION, FaultFamily.KILL, FaultFamily.PAUSE)
                 .needsFailover());
+    }
+
+    @Test
+    void aFaultThatNeverTakesEffectIsGivenUpAndNamed() {
+        Scope scope = scope(THREE);
+        scope.learn(List.of(logged("kill n1", "installed")));
+        for (int episode = 0; episode < 3; episode++) {
+            assertTrue(scope.entry().faults().contains("clock"));
+            scope.learn(List.of(logged("clock n1 +1s", "failed"), logged("kill n1", "failed")));
+        }
+        assertFalse(scope.entry().faults().contains("clock"));
+        assertTrue(scope.entry().omitted().contains("clock: no effect"), scope.entry()::toString);
+        assertTrue(scope.entry().faults().contains("kill"));
+    }
+
+    private static FaultWindow logged(String fault, String phase) {
+        return new FaultWindow(1, fault, null, phase, 0, 1, List.of(), List.of(), Map.of(), "no effect", null);
     }
 }

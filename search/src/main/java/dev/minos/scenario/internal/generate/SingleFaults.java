@@ -51,6 +51,11 @@ public final class SingleFaults implements Strategy {
     }
 
     @Override
+    public double share(Stage stage) {
+        return 0.12;
+    }
+
+    @Override
     public boolean hasUntried(Stage stage) {
         boolean isTooSmall =
                 stage.cluster().nodes() == 1 && stage.repertoire().sizes().size() > 1;

@@ -151,7 +151,8 @@ final class CrashPlan {
             limit += Math.min(LONGEST_WAIT, map.interval(step));
         }
         // A step of a plan waits for one event only.
-        return (when.trigger() == null ? when : When.then(serving())).on(Trigger.Event.FILE, step.text(), 0, limit);
+        When armed = when.trigger() == null ? when : When.then(map.isBusy(step) ? serving() : WRITING);
+        return armed.on(Trigger.Event.FILE, step.text(), 0, limit);
     }
 
     /** Once the store has taken some writes again. */

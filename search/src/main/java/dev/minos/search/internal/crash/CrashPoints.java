@@ -122,7 +122,7 @@ public final class CrashPoints implements Strategy {
         Setup next = Stream.of(
                         new Setup(canBeSingle, often), new Setup(canBeSingle, false), new Setup(usual == 1, often))
                 .filter(setup -> working.contains(setup) || drawn.getOrDefault(setup, 0) < 2)
-                .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / (setup.isSingle() ? 4 : 2)))
+                .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / (setup.isSingle() ? 3 : 2)))
                 .orElse(new Setup(false, false));
         return new ClusterSettings.Wish(
                 next.isSingle() ? 1 : usual,
