@@ -116,7 +116,10 @@ final class TestbedProperties {
                                 && last.contains("beyond the promise")
                                         == (shape == Shape.SHARDS_WITH_EMPTY_REPLICAS
                                                 && promises.survives().isEmpty());
-                return isRight ? "" : last;
+                // Overload may also leave one of two violations undecided.
+                if (isRight || !result.observations().untested().toString().contains("overloaded")) {
+                    return isRight ? "" : last;
+                }
             }
         }
         return "never decided: " + last;

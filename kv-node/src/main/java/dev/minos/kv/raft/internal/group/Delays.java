@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * it is committed and applied here. Samples that come late show whether the cause is a lack of CPU time.
  * Health, hand-over, transfer, balancing and lease expiry all ask this class.
  *
- * <p>Time is counted in samples, so a pause of this node or its machine is held against nobody. Members are compared with
+ * <p>Time is counted in samples, so a pause of this node or its machine counts against no member. Members are compared with
  * a quorum, and a successor must be far better than a leader that has to go, so the leadership does not circle. The measure
  * affects availability only, never safety. Any thread; it never waits for a disk.
  */
@@ -144,7 +144,7 @@ public final class Delays {
         return PERIOD.multipliedBy(of(self).waiting);
     }
 
-    /** Whether writes complete here in good time, whoever is to blame if not. */
+    /** Whether writes complete here in good time, for whatever reason. */
     public synchronized boolean commits() {
         return samples >= tooSlowUntil;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spreads the leadership of several groups over the members: whoever leads two groups more than a member that has
+ * Spreads the leadership of several groups over the members: one that leads two groups more than a member that has
  * kept up for a while lets that one lead one of them. Every such step makes the largest share smaller, so it comes to an
  * end. Nothing is moved soon after an election: whoever was elected may have had reason to be.
  */
