@@ -15,6 +15,7 @@ import pages
 
 HOME = Path(__file__).resolve().parent.parent
 DATA = HOME / "evidence" / "data"
+RECORD = DATA / "build.json"
 
 # Arguments of `planted-bugs/hunt search`. A trial that an earlier line has run is not run again.
 SEARCHES = (
@@ -40,14 +41,13 @@ def machine() -> str:
 
 def choose(revision: str | None, work: Path) -> str:
     """Returns the commit to measure. The data of any other moves away, so that no page mixes two builds."""
-    record = DATA / "build.json"
-    earlier = json.loads(record.read_text()) if record.exists() else {}
+    earlier = json.loads(RECORD.read_text()) if RECORD.exists() else {}
     commit = output("git", "rev-parse", "--short=8", "--verify", (revision or earlier.get("commit", "HEAD")) + "^0")
     if commit != earlier.get("commit"):
         if DATA.exists():
             shutil.move(DATA, tempfile.mkdtemp(prefix="data-", dir=work))
         DATA.mkdir()
-        record.write_text(json.dumps({"commit": commit, "machine": machine()}) + "\n")
+        RECORD.write_text(json.dumps({"commit": commit, "machine": machine()}) + "\n")
     return commit
 
 
@@ -79,6 +79,7 @@ def measure(build: Path, work: Path, lock: int) -> int:
         if search.returncode != 1:
             search.check_returncode()
         worst = max(worst, search.returncode)
+    RECORD.write_text(json.dumps(json.loads(RECORD.read_text()) | {"complete": True}) + "\n")
     return worst
 
 
@@ -107,7 +108,7 @@ def main() -> int:
     except subprocess.CalledProcessError as error:
         said = " ".join((error.stderr or f"exit code {error.returncode}").split())
         parser.exit(3, f"measure.py: '{' '.join(error.cmd)}' failed: {said}\n")
-    if not (DATA / "build.json").exists():
+    if not RECORD.exists():
         parser.exit(3, "measure.py: nothing has been measured yet.\n")
     pages.write(DATA, HOME / "docs" / "evidence")
     return code

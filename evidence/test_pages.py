@@ -1,5 +1,6 @@
 """Run with: python3 -m unittest discover evidence"""
 
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -25,7 +26,11 @@ class PagesTest(unittest.TestCase):
         self.assertIn("| those in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
         self.assertIn("| `a` | 30 s, missed | 4 of 5, 4 of 5 |", page)
         self.assertIn("| in Minos' nodes | not measured |", page)
-        self.assertIn("The measurement is incomplete", page)
+
+    def test_a_measurement_that_was_stopped_says_so(self) -> None:
+        with tempfile.TemporaryDirectory() as data:
+            Path(data, "build.json").write_text('{"commit": "abc", "machine": "2 cores"}')
+            self.assertEqual(2, str(pages.texts(Path(data))).count("The measurement is incomplete"))
 
     def test_throughput_is_the_ratio_of_the_medians_to_etcd(self) -> None:
         rates = {"./minos, /key/": (100, 300, 900), "etcd 3.4, HTTP": (200, 200, 1000)}
