@@ -95,7 +95,7 @@ public final class Conditions {
             boolean isRandom = step.faults().stream().allMatch(line -> Targets.maySpareTheLeader(Fault.parse(line)));
             Set<String> away = situations.away();
             int voters = system.voters().size();
-            boolean isOwed = (has(Capability.LEADER) && promises.tolerates() == Promises.A_MINORITY)
+            boolean isOwed = (has(Capability.LEADER) && promises.orMajority())
                     || voters - away.size() >= promises.quorum(voters);
             if ((isRandom || !has(Capability.LEADER)) && !situations.isVacant()) {
                 // It has spared the leader.

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  *
  * @param failsOver whether another node takes over from a lost leader
  * @param tolerates how many nodes may be away while it serves, or {@link #A_MINORITY}
+ * @param orMajority whether it must serve with any majority, even if it tolerates fewer
  */
-public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
+public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives, boolean orMajority) {
     public static final int A_MINORITY = -1;
     public static final Promises DEFAULT = new Promises(true, A_MINORITY, Set.of(Hazard.values()));
     public static final String MAJORITY = "majority";
@@ -55,15 +56,16 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
         survives = Set.copyOf(survives);
     }
 
+    public Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
+        this(failsOver, tolerates, survives, tolerates == A_MINORITY);
+    }
+
     /** @param demands those of {@link #DEMANDS} that count as promised too */
     public static Promises of(Set<Capability> capabilities, Set<String> demands) {
         Set<Hazard> survives = EnumSet.allOf(Hazard.class);
         survives.removeIf(hazard -> capabilities.contains(hazard.restriction()) && !demands.contains(hazard.text()));
         if (demands.contains(Hazard.POWER_FAILURE.text())) {
             survives.add(Hazard.CRASH);
-        }
-        if (demands.contains(MAJORITY)) {
-            return new Promises(true, A_MINORITY, survives);
         }
         boolean failsOver = !capabilities.contains(Capability.NO_FAILOVER);
         int tolerates = capabilities.stream()
@@ -73,7 +75,9 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
                 .min()
                 // Any node may be a leader that is not reported.
                 .orElse(failsOver || capabilities.contains(Capability.LEADER) ? A_MINORITY : 0);
-        return new Promises(failsOver, tolerates, survives);
+        return demands.contains(MAJORITY)
+                ? new Promises(true, tolerates == 0 ? A_MINORITY : tolerates, survives, true)
+                : new Promises(failsOver, tolerates, survives);
     }
 
     /** Whether lost writes can cause the anomaly of this name, or the failure of this key. They cannot invent or corrupt data. */
@@ -98,7 +102,8 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
 
     /** How many of so many nodes must be up and connected for service to be owed. */
     public int quorum(int nodes) {
-        return tolerates == A_MINORITY ? nodes / 2 + 1 : Math.max(1, nodes - tolerates);
+        int spare = Math.max(tolerates, orMajority ? (nodes - 1) / 2 : 0);
+        return Math.max(1, nodes - spare);
     }
 
     public boolean servesWithAnyMajority(int nodes) {
@@ -115,7 +120,8 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives) {
         return switch (tolerates) {
             case A_MINORITY -> "a majority was up and connected";
             case 0 -> "all nodes were up and connected";
-            default -> "all but " + tolerates + " of the nodes were up and connected";
+            default ->
+                (orMajority ? "a majority or " : "") + "all but " + tolerates + " of the nodes were up and connected";
         };
     }
 }
