@@ -40,7 +40,12 @@ public record Hazards(Promises promises, int nodes) {
      * @param beside the faults that may be active at the same time
      */
     private Set<Hazard> of(Fault fault, List<Fault> beside) {
-        boolean sparesLeader = fault.targets().stream().anyMatch(Hazards::isFollower);
+        int followers = fault.targets().stream()
+                .filter(Hazards::isFollower)
+                .mapToInt(this::size)
+                .sum();
+        // Followers that are a majority can elect another leader, or make this one step down.
+        boolean sparesLeader = followers > 0 && 2 * followers <= nodes;
         int crashed = crashed(fault);
         int spare = promises.failsOverSafely() || sparesLeader ? nodes - promises.quorum(nodes) : 0;
         Set<Hazard> risked = EnumSet.noneOf(Hazard.class);

@@ -33,4 +33,20 @@ final class HazardsTest {
                 isBeyond ? Set.of(Hazard.CRASH) : Set.of(),
                 hazards.of(ScenarioFile.parse("s.yaml", SCENARIO.formatted(steps))));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            isolate follower                | false
+            isolate follower-1              | false
+            cut leader>follower             | false
+            isolate leader                  | true
+            partition follower-1,follower-2 | true
+            """)
+    void aFaultAtMostFollowersMayDeposeTheLeader(String fault, boolean isBeyond) {
+        Hazards hazards = new Hazards(new Promises(true, Promises.A_MINORITY, Set.of(Hazard.CRASH)), 3);
+        String step = "{fault: '" + fault + "', for: 1s}";
+        assertEquals(
+                isBeyond ? Set.of(Hazard.FAILOVER) : Set.of(),
+                hazards.of(ScenarioFile.parse("s.yaml", SCENARIO.formatted(step))));
+    }
 }
