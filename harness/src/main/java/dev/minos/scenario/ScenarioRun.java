@@ -339,12 +339,8 @@ public final class ScenarioRun {
                 found.reasons(),
                 found.checks());
         Traffic traffic = tally.traffic().until(observed.online().stop());
-        return Verdicts.of(
-                modes,
-                recorded(
-                        observed,
-                        traffic,
-                        seen.and(Objects.requireNonNull(liveness).listed(tally.stalls()))));
+        seen = seen.and(Objects.requireNonNull(liveness).listed(tally.stalls()));
+        return Verdicts.of(modes, recorded(observed, traffic, seen.and(beyondPromises(observed, modes, seen))));
     }
 
     private RunRecord recorded(Observed observed, Traffic traffic, Observations seen) {
