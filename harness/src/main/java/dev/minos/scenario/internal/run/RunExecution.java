@@ -351,7 +351,6 @@ public final class RunExecution {
 
     private Observations found(End end, MachineLoad machine) throws IOException, InterruptedException {
         List<String> troubles = new ArrayList<>(end.troubles());
-        troubles.addAll(timeline.unhealed());
         // What could not be shown when a signal ended a run without end is nobody's fault: to be stopped is its natural
         // end.
         boolean isStopped = tally != null && state.interrupted();
@@ -375,9 +374,13 @@ public final class RunExecution {
             }
         }
         Observations last = end.findings().observations(late -> judged(late, machine));
+        List<String> crashed =
+                system.crashes().stream().map(exit -> exit.node()).toList();
+        List<Clause> crashes = complaints.atTheEnd(timeline.verbs());
+        troubles.addAll(timeline.unhealedApartFrom(crashes.isEmpty() ? List.of() : crashed));
         return Checks.listed(
                         Checks.CRASHES,
-                        Observations.of(complaints.atTheEnd(timeline.verbs()), List.of()),
+                        Observations.of(crashes, List.of()),
                         system.isExternal() ? "the processes of an external cluster are not watched" : null)
                 .and(Observations.of(
                         List.of(),

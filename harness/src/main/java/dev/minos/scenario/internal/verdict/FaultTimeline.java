@@ -4,6 +4,7 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Services;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class FaultTimeline {
     private final List<String> skipped = new ArrayList<>();
     private final List<String> unshown = new ArrayList<>();
     /** By the fault's id. */
-    private final Map<Integer, String> unhealed = new LinkedHashMap<>();
+    private final Map<Integer, FaultLog.Entry> unhealed = new LinkedHashMap<>();
 
     /** How many were in force and met nothing, and how many were healed after they had met something. */
     private int fruitless;
@@ -103,7 +104,7 @@ public final class FaultTimeline {
             case FAILED -> {
                 boolean wasInForce = spans.containsKey(entry.id());
                 end(entry);
-                String sentence = "'" + entry.fault() + "' failed: " + entry.reason();
+                String sentence = failure(entry);
                 if (!wasInForce) {
                     attempted(entry);
                     add(unshown, sentence);
@@ -112,7 +113,7 @@ public final class FaultTimeline {
                     add(skipped, sentence);
                     fruitless++;
                 } else {
-                    unhealed.put(entry.id(), sentence);
+                    unhealed.put(entry.id(), entry);
                 }
             }
         }
@@ -180,7 +181,7 @@ public final class FaultTimeline {
     public synchronized List<String> troubles() {
         List<String> all = new ArrayList<>(skipped);
         all.addAll(unshown);
-        all.addAll(unhealed.values());
+        all.addAll(unhealed());
         return all;
     }
 
@@ -201,6 +202,22 @@ public final class FaultTimeline {
 
     /** Faults that are in force still, as far as anybody knows, a sentence each. */
     public synchronized List<String> unhealed() {
-        return List.copyOf(unhealed.values());
+        return unhealedApartFrom(List.of());
+    }
+
+    /** Those that are not explained by these nodes' crashes. A node that cannot start again is the store's failure. */
+    public synchronized List<String> unhealedApartFrom(List<String> crashed) {
+        return unhealed.values().stream()
+                .filter(entry -> Collections.disjoint(entry.nodes(), crashed) || !startsNodes(Impact.of(entry.fault())))
+                .map(FaultTimeline::failure)
+                .toList();
+    }
+
+    private static boolean startsNodes(Impact impact) {
+        return impact.restartsNodes() || impact.mayStartNodesOnHealing();
+    }
+
+    private static String failure(FaultLog.Entry entry) {
+        return "'" + entry.fault() + "' failed: " + entry.reason();
     }
 }

@@ -50,6 +50,16 @@ final class FaultTimelineTest {
         assertEquals(List.of(), timeline.unhealed());
     }
 
+    @Test
+    void aCrashedNodeExplainsOnlyWhyItWasNotStartedAgain() {
+        add(1, "kill n3", FaultLog.Phase.INSTALLED, true, null);
+        add(1, "kill n3", FaultLog.Phase.FAILED, false, "n3 ended");
+        add(2, FaultLog.Phase.INSTALLED, true, null);
+        add(2, FaultLog.Phase.FAILED, false, "no response");
+        assertEquals(List.of("'block appends n3' failed: no response"), timeline.unhealedApartFrom(List.of("n3")));
+        assertEquals(2, timeline.unhealedApartFrom(List.of("n1")).size());
+    }
+
     /** A fault that waited for 20 s until it was given up may have held up everybody. */
     @Test
     void whatWasGivenUpHalfWayIsRemembered() {
@@ -92,13 +102,17 @@ final class FaultTimelineTest {
     }
 
     private void add(int id, FaultLog.Phase phase, boolean proven, @Nullable String reason) {
+        add(id, "block appends n3", phase, proven, reason);
+    }
+
+    private void add(int id, String fault, FaultLog.Phase phase, boolean proven, @Nullable String reason) {
         timeline.add(new FaultLog.Entry(
                 10L * id,
                 10L * id,
                 id,
                 phase,
-                "block appends n3",
-                "block appends follower",
+                fault,
+                fault.replace("n3", "follower"),
                 List.of(),
                 List.of("n3"),
                 new Evidence(proven, new TreeMap<>()),
