@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.DiskSteps;
@@ -24,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
     private static final int MOST_TOLD = 10;
     private static final long AFTERMATH_NANOS = 700_000_000;
-    private static final List<String> POWER_FAILURES =
-            List.of(FaultKind.UNSYNC_DROP.verb(), FaultKind.TORN_WRITE.verb());
 
     /**
      * @param count zero if it came only before the run
@@ -67,7 +67,11 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
     }
 
     private static boolean isStrict(FaultWindow fault) {
-        return fault.fault().endsWith(" strict");
+        return is(FaultKind.UNSYNC_DROP, fault) && ((PowerFault) Fault.parse(fault.fault())).strict();
+    }
+
+    private static boolean is(FaultKind kind, FaultWindow fault) {
+        return FaultKind.find(fault.fault()).orElse(null) == kind;
     }
 
     /** Each as {@code FAULT at STEP}, without the fault's target. */
@@ -86,7 +90,7 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
                 .map(fault -> "Crash point: " + text(fault) + ". ")
                 .toList();
         String power = faults.stream()
-                .filter(fault -> POWER_FAILURES.contains(FaultKind.verbOf(fault.fault())))
+                .filter(fault -> is(FaultKind.UNSYNC_DROP, fault) || is(FaultKind.TORN_WRITE, fault))
                 .reduce((earlier, later) -> later)
                 .filter(fault -> !fault.evidence().containsKey(FileStep.EVIDENCE))
                 .map(fault -> "Last power failure: " + fault.fault() + damage(fault) + ". ")
@@ -107,8 +111,7 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
         if (step == null) {
             return fault.fault();
         }
-        return fault.fault() + " " + FileStep.parse(step).moment()
-                + (fault.fault().startsWith("kill ") ? "" : damage(fault));
+        return fault.fault() + " " + FileStep.parse(step).moment() + (is(FaultKind.KILL, fault) ? "" : damage(fault));
     }
 
     private static String damage(FaultWindow fault) {
