@@ -15,6 +15,9 @@ sealed interface Subject {
     /** The search is not tuned on such a bug. */
     String SET_ASIDE = "set-aside";
 
+    /** The area of a bug in the handling of the disk. */
+    String DISK = "disk";
+
     String name();
 
     /** What the evidence groups it by: its store, whether it is {@link #SET_ASIDE}, and the area of its bug. */

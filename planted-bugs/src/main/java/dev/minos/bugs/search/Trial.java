@@ -1,5 +1,6 @@
 package dev.minos.bugs.search;
 
+import dev.minos.search.internal.SearchRecord;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -28,7 +29,7 @@ record Trial(
         List<Finding> unrelated,
         Episodes episodes,
         int steps,
-        int struck,
+        long struck,
         double load) {
     /** planted-bugs/README.md describes them. */
     enum Part {
@@ -62,13 +63,15 @@ record Trial(
     record Episodes(long all, long passed, long undecided) {
         static final Episodes NONE = new Episodes(0, 0, 0);
 
-        Episodes plus(String outcome) {
+        static Episodes of(SearchRecord search) {
             return new Episodes(
-                    all + 1, passed + (outcome.equals("expected") ? 1 : 0), undecided + (isVerdict(outcome) ? 0 : 1));
+                    search.episodes(), search.passed(), search.episodes() - search.passed() - search.violated());
         }
 
-        static boolean isVerdict(String outcome) {
-            return outcome.equals("expected") || outcome.equals("violated");
+        Episodes plus(String outcome) {
+            boolean hasPassed = outcome.equals("expected");
+            boolean isVerdict = hasPassed || outcome.equals("violated");
+            return new Episodes(all + 1, passed + (hasPassed ? 1 : 0), undecided + (isVerdict ? 0 : 1));
         }
     }
 

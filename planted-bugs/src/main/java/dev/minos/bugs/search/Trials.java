@@ -14,16 +14,15 @@ import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.search.internal.SearchRecord;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,6 +73,7 @@ record Trials(Path directory, @Nullable Path results, int replays) {
             case SCENARIOS, CONTROLS -> attempt.written(part, seed);
             default -> attempt.search(part, seed, replays);
         }
+        SearchRecord searched = SearchRecord.read(attempt.searches);
         Trial trial = new Trial(
                 part,
                 name,
@@ -83,9 +83,9 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                 attempt.seconds(),
                 attempt.found,
                 attempt.unrelated,
-                attempt.episodes,
-                attempt.steps.size(),
-                attempt.struck.size(),
+                attempt.searches.isEmpty() ? attempt.episodes : Trial.Episodes.of(searched),
+                searched.steps().size(),
+                searched.struck(),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         if (results != null) {
             Files.writeString(
@@ -105,8 +105,7 @@ record Trials(Path directory, @Nullable Path results, int replays) {
         private final long began = System.nanoTime();
         private final List<Trial.Finding> found = new ArrayList<>();
         private final List<Trial.Finding> unrelated = new ArrayList<>();
-        private final Set<String> steps = new HashSet<>();
-        private final Set<String> struck = new HashSet<>();
+        private final List<Path> searches = new ArrayList<>();
         private Trial.Episodes episodes = Trial.Episodes.NONE;
 
         Attempt(Subject subject, Path home, long limit) {
@@ -152,7 +151,7 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                     Path scenario =
                             search.resolve(finding.at("/reproduction/scenario").asText());
                     Path run = search.resolve(finding.path("run").asText());
-                    int times = subject.tags().contains("disk") && subject.explains(run, home) ? replays : 0;
+                    int times = subject.tags().contains(Subject.DISK) && subject.explains(run, home) ? replays : 0;
                     add(
                             run,
                             new Trial.Finding(
@@ -161,7 +160,7 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                                     times,
                                     reproduced(scenario, finding.path("key").asText(), times)));
                 }
-                countEpisodes(search.resolve("journals"));
+                searches.add(search);
                 stopped = !result.path("findings").isEmpty();
             }
         }
@@ -179,19 +178,6 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                 }
             }
             return count;
-        }
-
-        private void countEpisodes(Path journals) throws IOException {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(journals, "*.jsonl")) {
-                for (Path file : files) {
-                    for (String line : Files.readAllLines(file)) {
-                        JsonNode episode = JSON.readTree(line).path("episode");
-                        if (episode.isObject()) {
-                            count(episode);
-                        }
-                    }
-                }
-            }
         }
 
         /** Tests of a minute each on five fresh nodes, with the search's clients of registers, until one fails. */
@@ -237,16 +223,6 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                 Path directory = Path.of(run.path("directory").asText());
                 FailureKind kind = FailureKind.of(directory);
                 add(directory, new Trial.Finding(kind == null ? "violation" : kind.description(), seconds(), 0, 0));
-            }
-        }
-
-        private void count(JsonNode episode) {
-            String conclusion = episode.path("conclusion").asText();
-            episodes = episodes.plus(conclusion);
-            episode.path("steps").forEach(step -> steps.add(step.asText()));
-            if (Trial.Episodes.isVerdict(conclusion)) {
-                episode.path("struck")
-                        .forEach(strike -> struck.add(strike.asText().split(" at ", 2)[1]));
             }
         }
 

@@ -230,12 +230,13 @@ public final class SearchRecord {
                         + " by which the store changed its files.");
     }
 
-    private long struck() {
+    /** At how many steps a fault struck in an episode with a verdict. */
+    public long struck() {
         return steps.values().stream().filter(faults -> !faults.isEmpty()).count();
     }
 
     /** Episodes with a verdict, by each learned step and then by the fault that struck there. */
-    Map<String, Map<String, Long>> steps() {
+    public Map<String, Map<String, Long>> steps() {
         return steps;
     }
 
@@ -304,6 +305,10 @@ public final class SearchRecord {
 
     public long passed() {
         return conclusions.getOrDefault(Conclusion.EXPECTED.text(), 0L);
+    }
+
+    public long violated() {
+        return conclusions.getOrDefault(Conclusion.VIOLATED.text(), 0L);
     }
 
     public long operations() {
