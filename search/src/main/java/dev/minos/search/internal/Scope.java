@@ -300,11 +300,10 @@ public final class Scope {
             faults.add(FaultFamily.STRICT_DISK.text());
         }
         List<String> lines = new ArrayList<>();
+        Set<String> named = new HashSet<>(faults);
         omitted.forEach((reason, names) -> {
-            String missing = names.stream()
-                    .filter(name -> !faults.contains(name))
-                    .map(FaultText::name)
-                    .collect(Collectors.joining(", "));
+            String missing =
+                    names.stream().filter(named::add).map(FaultText::name).collect(Collectors.joining(", "));
             if (!missing.isEmpty()) {
                 lines.add(missing + ": " + reason);
             }
@@ -316,6 +315,10 @@ public final class Scope {
                 lines.add("some targets and combinations: " + hazard.disclaimer() + " (--hold-to " + hazard.text()
                         + " tests that)");
             }
+        }
+        if (wish.onlyCrashPoints()) {
+            faults.removeIf(name ->
+                    FaultKind.find(name).filter(kind -> !CrashPoints.uses(kind)).isPresent());
         }
         // Log lines, file operations and writes are instants, during which nothing else can happen, and a leader is
         // the usual state.

@@ -100,6 +100,14 @@ final class EpisodesTest {
     }
 
     @Test
+    void aSearchOfCrashPointsListsOnlyTheirFaults() {
+        Scope.Wish wish = new Scope.Wish(scope(THREE).repertoire().workloads(), Map.of(), true);
+        assertEquals(
+                Set.of("kill", "unsync-drop", "torn-write", "disk-error", "strict-disk"),
+                Set.copyOf(new Scope(THREE, wish).entry().faults()));
+    }
+
+    @Test
     void theStrictDiskIsNamedIfItWasAskedForAndNeverRan() {
         SearchRecord search = new SearchRecord();
         search.add(Entry.of(scope(THREE).entry()), Path.of(""));

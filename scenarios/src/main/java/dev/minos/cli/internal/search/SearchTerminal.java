@@ -54,7 +54,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     public synchronized void progress(SearchRecord search, String activity) {
         counts = "episodes " + search.episodes() + "  situations "
                 + search.situations().size()
-                + (search.leaderChanges() == 0 ? "" : "  leader changes " + search.leaderChanges()) + "  findings "
+                + (search.leaderChanges() == 0 ? "" : "  elections " + search.leaderChanges()) + "  findings "
                 + search.findings().size()
                 + (activity.isEmpty() ? "" : "  " + activity);
     }

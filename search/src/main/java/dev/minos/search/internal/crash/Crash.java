@@ -6,6 +6,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.ProcessFault;
 import dev.minos.fault.Target;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
 import java.util.List;
 
@@ -23,6 +24,10 @@ enum Crash {
             return isEmpty ? List.of(KILL, TEAR, ERROR) : List.of(TEAR, ERROR, KILL, POWER);
         }
         return step.previous().startsWith("write ") ? List.of(ERROR, POWER, TEAR, KILL) : List.of(KILL, POWER, ERROR);
+    }
+
+    FaultKind kind() {
+        return FaultKind.of(of(Target.Role.ALL, 0, false));
     }
 
     Fault of(Target target, long seed, boolean isStrict) {

@@ -4,7 +4,6 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
-import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
@@ -83,12 +82,17 @@ public final class CrashPoints implements Strategy {
     private record Visit(
             FileStep step, Crash crash, @Nullable Setup setup) {
         String verb() {
-            return FaultKind.of(crash.of(Target.Role.ALL, 0, false)).verb();
+            return crash.kind().verb();
         }
     }
 
     public CrashPoints(Rules rules) {
         this.rules = rules;
+    }
+
+    /** Whether it strikes with faults of this kind, or runs them to learn steps. */
+    public static boolean uses(FaultKind kind) {
+        return kind == FaultKind.ADMIN || Stream.of(Crash.values()).anyMatch(crash -> crash.kind() == kind);
     }
 
     /** Puts these faults of an earlier search last at that step, so that this one goes on where it stopped. */
