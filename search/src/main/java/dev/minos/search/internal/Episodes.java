@@ -9,7 +9,6 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Chains;
 import dev.minos.scenario.internal.generate.ClusterSettings;
@@ -21,7 +20,6 @@ import dev.minos.scenario.internal.generate.Operations;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
-import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.search.internal.crash.CrashPoints;
@@ -38,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides what each job runs next, and on which cluster, from what all have run before. Safe for use by many threads. */
 final class Episodes {
-    /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
-    private static final int MEASUREMENTS = 3;
-
     private static final int MAX_ATTEMPTS = 50;
     /** How many draws each repetition of a known failure counts for. */
     private static final int REPEAT_PENALTY = 2;
@@ -56,17 +51,11 @@ final class Episodes {
     private final Pace pace;
     private final Deque<Scenario> regressions = new ArrayDeque<>();
     private final Elections elections;
+    private final Probes probes;
     /** The workloads that have yet to get their burst of contention. */
     private final Deque<String> bursts = new ArrayDeque<>();
 
-    /** Whether writes went on while the leader, or each node, was away. A measurement must then wait for a new leader. */
-    private boolean leaderLingers;
-
-    /** How many nodes stopped serving at once when they were removed, while the others went on. */
-    private int dispensable;
-
     private Duration startUp = Duration.ZERO;
-    private int probes;
 
     /** What an episode is for. */
     enum Kind {
@@ -113,6 +102,7 @@ final class Episodes {
         this.scheduler = new Scheduler(new Operations(scope.operations()), combinations, crashPoints);
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
+        this.probes = new Probes(system, scope, pace, elections);
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         regressions.addAll(Regressions.of(earlier, system, scope));
         if (!system.carriesMessages() && !scope.crashRules().isAlone()) {
@@ -161,7 +151,7 @@ final class Episodes {
                     system.carriesMessages() ? generator.cluster(number) : ClusterSettings.plain(scope.repertoire()),
                     0);
         }
-        Generator.Episode measuring = measuring(number, settings);
+        Generator.Episode measuring = probes.next(generator, number, settings);
         if (measuring != null) {
             return next(Kind.MEASURING, null, measuring, settings);
         }
@@ -237,42 +227,16 @@ final class Episodes {
         return use.timeout() > 0 && use.timeout() != elections.wanted();
     }
 
-    /**
-     * A lease takes seconds to end, so impatient clients would measure no better. They would only reconnect, which can
-     * overload a store that starts a process for each connection.
-     */
-    private boolean mayHaveLease() {
-        return pace.longest().equals(Generator.LONGEST_FAILOVER)
-                && (leaderLingers || !system.services().isEmpty());
-    }
-
     private Scenario withLeastTimeout(Kind kind, Scenario scenario) {
-        Duration least = Duration.ofSeconds(kind == Kind.MEASURING && mayHaveLease() ? 1 : 0);
+        Duration least = Duration.ofSeconds(kind == Kind.MEASURING && probes.mayHaveLease() ? 1 : 0);
         return Workloads.withTimeout(
                 scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout(), least)));
-    }
-
-    /** To measure the failover time, the leader is removed, or each node in turn. Null afterwards. */
-    private Generator.@Nullable Episode measuring(long number, ClusterSettings settings) {
-        // Clients that give up too early would wait for writes in vain.
-        boolean isPatient = mayHaveLease() || !pace.leastTimeout().isZero() || leaderLingers;
-        Generator.Wait wait = new Generator.Wait(isPatient ? pace.longest() : Pace.IMPATIENT_WAIT, leaderLingers);
-        return isMeasured(settings) ? null : generator.measuring(number, settings, probes++, wait);
-    }
-
-    private boolean isMeasured(ClusterSettings settings) {
-        int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
-        boolean isUnpromised =
-                system.promises().failsOver() && !system.promises().failsOverSafely();
-        return isUnpromised || !scope.hasSpare(settings.nodes()) || probes >= needed;
     }
 
     /** Whether more jobs can begin: they need what the first one measures. */
     synchronized boolean isMeasured(ClusterUse first) {
         ClusterSettings settings = first.settings();
-        // A store that served without each of its nodes needs no failover time to be judged by.
-        boolean servedThroughout = leaderLingers && !scope.repertoire().reportsLeader();
-        return !first.isOpening() || servedThroughout || (settings != null && isMeasured(settings));
+        return !first.isOpening() || probes.servedThroughout() || (settings != null && probes.isMeasured(settings));
     }
 
     synchronized Duration startUp() {
@@ -335,32 +299,7 @@ final class Episodes {
         scope.learn(FaultWindow.steps(new RunDirectory(result.directory()).faults()));
         generator.restrictTo(scope.repertoire().faults());
         use.add(result.took());
-        Duration leastTimeout = pace.leastTimeout();
-        boolean isMeasuring = episode.kind() == Kind.MEASURING;
-        if (isMeasuring && system.promises().failsOver() && pace.raiseTimeoutIfUnserved(result)) {
-            probes = 0;
-        } else if (!isChain) {
-            pace.learn(result, scope.repertoire().reportsLeader() ? changes : null);
-        }
-        if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
-            // Measure again with clients that wait longer.
-            probes = 0;
-        } else if (!pace.hasMeasured() && episode.kind() == Kind.MEASURING && hasPassed && !changes.isEmpty()) {
-            // The failover was too quick to count as a stall.
-            pace.expect(elections.time(pace.failover()));
-        } else if (episode.kind() == Kind.MEASURING
-                && changes.isEmpty()
-                && pace.failsOver()
-                && scope.needsFailover()
-                && !leaderLingers) {
-            leaderLingers = true;
-            probes = 0;
-        } else if (isMeasuring
-                && !pace.hasMeasured()
-                && !scope.repertoire().reportsLeader()
-                && !system.carriesMessages()) {
-            measuredWithoutStall(result);
-        }
+        probes.learn(episode, result, changes, hasPassed);
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Generator.Episode drawn = episode.drawn();
         boolean sharesStart = result.conditions().earlierScenarios().isEmpty() && !drawn.needsFreshStart();
@@ -373,28 +312,6 @@ final class Episodes {
         scheduler.ended(
                 episode.author(), new Strategy.Outcome(drawn.scenario(), result.directory(), events, own, hasPassed));
         return gap;
-    }
-
-    /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
-    private void measuredWithoutStall(RunResult result) {
-        Availability served = Availability.of(result);
-        if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40
-                && served.share(Workload.WRITE, Availability.Scope.MAJORITY).percent() > 80) {
-            dispensable++;
-        }
-        if (Elections.hasFailedOver(result) || (leaderLingers && result.conclusion() == Conclusion.VIOLATED)) {
-            result.windows().forEach(window -> pace.add((window.toNanos() - window.fromNanos()) / 1_000_000 * 2 / 3));
-        } else if (!leaderLingers
-                && probes >= result.scenario().nodes()
-                && system.promises().failsOver()
-                && pace.failsOver()) {
-            leaderLingers = true;
-            // Of equal nodes, one stands for all.
-            probes = dispensable >= probes ? probes - 1 : 0;
-        } else if (leaderLingers && probes >= result.scenario().nodes() && pace.failsOver()) {
-            // It needs no failover, so faults have nothing to outlast.
-            pace.add(Generator.USUAL_FAILOVER.toMillis() / 2);
-        }
     }
 
     private void tried(boolean isBorne) {
@@ -427,7 +344,7 @@ final class Episodes {
         }
         use.begin(plain, 0);
         if (!wasPlain && !pace.hasMeasured()) {
-            probes = 0;
+            probes.beginAgain();
         }
         return !wasPlain;
     }

@@ -31,7 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -52,14 +51,6 @@ public final class Search {
     private static final int MAX_WARNINGS = 5;
     /** How long a fault may outlast the time of the search. */
     private static final Duration OVERTIME = Duration.ofSeconds(5);
-    /** Replays are made even if the time is over, but for no longer than this. */
-    private static final Duration CONFIRMATION = Duration.ofSeconds(90);
-
-    /** With the start of its cluster. A store with a long failover gets that time, if it is more. */
-    private static final long FAILOVERS_IN_A_REPLAY = 4;
-
-    private static final Duration SHRINKING = Duration.ofMinutes(3);
-    private static final Duration LEAST_SHRINKING = Duration.ofSeconds(90);
 
     private final Settings settings;
     private final Scope scope;
@@ -334,24 +325,16 @@ public final class Search {
         }
     }
 
-    /** Shrinking gets a fifth of a search, or the rest of one that ends with this finding. */
     private void reproduce(Job job, Entry.Finding finding, FailureKind kind) throws IOException, InterruptedException {
         if (settings.replays() == 0) {
             return;
         }
-        Duration share = settings.stopsAtFinding()
-                ? left()
-                : settings.time().dividedBy(5).minus(reproducing);
-        Duration time =
-                Stream.of(share, left(), SHRINKING).min(Duration::compareTo).orElseThrow();
-        Duration replaying = episodes.failover().multipliedBy(FAILOVERS_IN_A_REPLAY * settings.replays());
-        Duration confirmation = Collections.max(List.of(CONFIRMATION, replaying));
-        boolean shrinks = time.compareTo(LEAST_SHRINKING) >= 0 && time.compareTo(replaying) >= 0;
-        listener.progress(directory.own(), shrinks ? "shrinking" : "replaying");
+        ReplayTime allowed = ReplayTime.of(settings, left(), reproducing, episodes.failover());
+        listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         List<Scenario> earlier = job.warm.earlier();
         job.warm.discard();
         Duration before = elapsed();
-        findings.reproduce(finding, kind, earlier, shrinks ? time : confirmation, settings.replays(), shrinks);
+        findings.reproduce(finding, kind, earlier, allowed.time(), settings.replays(), allowed.shrinks());
         reproducing = reproducing.plus(elapsed().minus(before));
     }
 
