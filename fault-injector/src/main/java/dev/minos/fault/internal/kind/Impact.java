@@ -37,6 +37,10 @@ public enum Impact {
         return this == ENDS || this == MAY_END;
     }
 
+    public boolean mayRestartNodes() {
+        return restartsNodes() || mayStartNodesOnHealing();
+    }
+
     public boolean silencesLinks() {
         return this == CUTS_LINKS || this == STALLS_LINKS;
     }

@@ -2,7 +2,11 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Flaky;
+import dev.minos.fault.LinkFault;
+import dev.minos.fault.LinkPattern;
 import dev.minos.fault.PowerFault;
+import dev.minos.fault.Ramp;
 import dev.minos.fault.Schedules;
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -19,6 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Which faults may cost a cluster of so many nodes its acknowledged writes, by its own account. */
 public record Hazards(Promises promises, int nodes) {
@@ -40,12 +45,13 @@ public record Hazards(Promises promises, int nodes) {
      * @param beside the faults that may be active at the same time
      */
     private Set<Hazard> of(Fault fault, List<Fault> beside) {
-        int followers = fault.targets().stream()
-                .filter(Hazards::isFollower)
-                .mapToInt(this::size)
-                .sum();
-        // Followers that are a majority can elect another leader, or make this one step down.
-        boolean sparesLeader = followers > 0 && 2 * followers <= nodes;
+        long stranded = Stream.concat(Stream.of(fault), beside.stream())
+                .filter(one -> !HARMLESS.contains(FaultKind.of(one)))
+                .flatMap(Hazards::stranded)
+                .distinct()
+                .count();
+        // Without more followers than these, the leader may step down or be replaced.
+        boolean sparesLeader = aimsAtFollowers(fault) && stranded <= Math.max(1, (nodes - 1) / 2);
         int crashed = crashed(fault);
         int spare = promises.failsOverSafely() || sparesLeader ? nodes - promises.quorum(nodes) : 0;
         Set<Hazard> risked = EnumSet.noneOf(Hazard.class);
@@ -104,6 +110,31 @@ public record Hazards(Promises promises, int nodes) {
                 && (drawn.pattern() == Schedules.Pattern.PERIODIC || drawn.pattern() == Schedules.Pattern.STAGGERED);
     }
 
+    private static boolean aimsAtFollowers(Fault fault) {
+        return links(fault).isEmpty()
+                ? !fault.targets().isEmpty() && fault.targets().stream().allMatch(Hazards::isFollower)
+                : links(fault).stream().allMatch(link -> isFollower(link.from()) || isFollower(link.to()));
+    }
+
+    /** The followers that may lose touch with their leader. */
+    private static Stream<String> stranded(Fault fault) {
+        Stream<Target> ends = links(fault).isEmpty()
+                ? fault.targets().stream()
+                : links(fault).stream()
+                        .filter(link -> !isFollower(link.from()) || !isFollower(link.to()))
+                        .flatMap(link -> Stream.of(link.from(), link.to()));
+        return ends.filter(Hazards::isFollower)
+                .flatMap(end -> end instanceof Target.Named named ? named.nodes().stream() : Stream.of(end.text()));
+    }
+
+    private static List<LinkPattern> links(Fault fault) {
+        return fault instanceof LinkFault link
+                ? link.patterns()
+                : fault instanceof Flaky flaky
+                        ? flaky.patterns()
+                        : fault instanceof Ramp ramp ? ramp.patterns() : List.of();
+    }
+
     private static boolean isFollower(Target target) {
         return target == Target.Role.FOLLOWER
                 || (target instanceof Target.Named named
@@ -114,7 +145,7 @@ public record Hazards(Promises promises, int nodes) {
     /** How many nodes the fault may restart at once. */
     private int crashed(Fault fault) {
         FaultKind kind = FaultKind.of(fault);
-        if (!kind.impact().restartsNodes() && !kind.impact().mayStartNodesOnHealing()) {
+        if (!kind.impact().mayRestartNodes()) {
             return 0;
         }
         return kind == FaultKind.ROLL

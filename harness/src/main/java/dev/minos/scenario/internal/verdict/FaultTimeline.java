@@ -208,13 +208,10 @@ public final class FaultTimeline {
     /** Those that are not explained by these nodes' crashes. A node that cannot start again is the store's failure. */
     public synchronized List<String> unhealedApartFrom(List<String> crashed) {
         return unhealed.values().stream()
-                .filter(entry -> Collections.disjoint(entry.nodes(), crashed) || !startsNodes(Impact.of(entry.fault())))
+                .filter(entry -> Collections.disjoint(entry.nodes(), crashed)
+                        || !Impact.of(entry.fault()).mayRestartNodes())
                 .map(FaultTimeline::failure)
                 .toList();
-    }
-
-    private static boolean startsNodes(Impact impact) {
-        return impact.restartsNodes() || impact.mayStartNodesOnHealing();
     }
 
     private static String failure(FaultLog.Entry entry) {

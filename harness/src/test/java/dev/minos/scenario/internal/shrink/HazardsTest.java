@@ -35,16 +35,22 @@ final class HazardsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            isolate follower                | false
-            isolate follower-1              | false
-            cut leader>follower             | false
-            isolate leader                  | true
-            partition follower-1,follower-2 | true
+    @CsvSource(delimiter = ';', textBlock = """
+            3; isolate follower                                    ; false
+            3; cut leader>follower                                 ; false
+            3; cut follower-1<>follower-2                          ; false
+            3; cut follower-1>first-leader first-leader>follower-1 ; false
+            3; isolate follower-1 & slow follower-2 50ms           ; false
+            5; partition follower-1,follower-2                     ; false
+            3; isolate leader                                      ; true
+            3; partition first-leader | follower-1                 ; true
+            3; partition follower-1,follower-2                     ; true
+            3; isolate follower-1 & pause follower-2               ; true
+            4; partition follower-1,follower-2                     ; true
             """)
-    void aFaultAtMostFollowersMayDeposeTheLeader(String fault, boolean isBeyond) {
-        Hazards hazards = new Hazards(new Promises(true, Promises.A_MINORITY, Set.of(Hazard.CRASH)), 3);
-        String step = "{fault: '" + fault + "', for: 1s}";
+    void aLeaderIsSparedOnlyIfItKeepsAMajority(int nodes, String faults, boolean isBeyond) {
+        Hazards hazards = new Hazards(new Promises(true, Promises.A_MINORITY, Set.of(Hazard.CRASH)), nodes);
+        String step = "{faults: ['" + faults.replace(" & ", "', '") + "'], for: 1s}";
         assertEquals(
                 isBeyond ? Set.of(Hazard.FAILOVER) : Set.of(),
                 hazards.of(ScenarioFile.parse("s.yaml", SCENARIO.formatted(step))));
