@@ -340,7 +340,8 @@ public final class ScenarioRun {
                 found.checks());
         Traffic traffic = tally.traffic().until(observed.online().stop());
         seen = seen.and(Objects.requireNonNull(liveness).listed(tally.stalls()));
-        return Verdicts.of(modes, recorded(observed, traffic, seen.and(beyondPromises(observed, modes, seen))));
+        // The online check does not tell a lost value from an invented one, so no promise is cited for either.
+        return Verdicts.of(modes, recorded(observed, traffic, seen.and(beyondPromises(observed, List.of(), seen))));
     }
 
     private RunRecord recorded(Observed observed, Traffic traffic, Observations seen) {
