@@ -1,5 +1,6 @@
 package dev.minos.bugs.search;
 
+import dev.minos.scenario.Conclusion;
 import dev.minos.search.internal.SearchRecord;
 import java.util.List;
 import java.util.Locale;
@@ -69,8 +70,8 @@ record Trial(
         }
 
         Episodes plus(String outcome) {
-            boolean hasPassed = outcome.equals("expected");
-            boolean isVerdict = hasPassed || outcome.equals("violated");
+            boolean hasPassed = outcome.equals(Conclusion.EXPECTED.text());
+            boolean isVerdict = hasPassed || outcome.equals(Conclusion.VIOLATED.text());
             return new Episodes(all + 1, passed + (hasPassed ? 1 : 0), undecided + (isVerdict ? 0 : 1));
         }
     }

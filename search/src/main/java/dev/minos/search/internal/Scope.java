@@ -318,7 +318,7 @@ public final class Scope {
         }
         if (wish.onlyCrashPoints()) {
             faults.removeIf(name ->
-                    FaultKind.find(name).filter(kind -> !CrashPoints.uses(kind)).isPresent());
+                    FaultKind.find(name).filter(kind -> !CrashPoints.owes(kind)).isPresent());
         }
         // Log lines, file operations and writes are instants, during which nothing else can happen, and a leader is
         // the usual state.

@@ -90,8 +90,8 @@ public final class CrashPoints implements Strategy {
         this.rules = rules;
     }
 
-    /** Whether it strikes with faults of this kind, or runs them to learn steps. */
-    public static boolean uses(FaultKind kind) {
+    /** Whether a search of crash points owes faults of this kind. An isolation only leads to some steps. */
+    public static boolean owes(FaultKind kind) {
         return kind == FaultKind.ADMIN || Stream.of(Crash.values()).anyMatch(crash -> crash.kind() == kind);
     }
 
