@@ -69,7 +69,7 @@ def search(trials: list[Trial]) -> str:
         table(
             ["bugs", "searches that found them", "median time", "missed"],
             group("set aside, of both stores", aside),
-            group("those in the handling of the disk", having("BENCHMARK", "set-aside", "disk")),
+            group("of these, in the handling of the disk", having("BENCHMARK", "set-aside", "disk")),
             group("the others of the Raft store", having("BENCHMARK", "tuned", "raft")),
             group("in Minos' nodes", having("PLANTED")),
         ),

@@ -23,7 +23,7 @@ class PagesTest(unittest.TestCase):
             trial("b", [], "set-aside"),
         ])
         self.assertIn("| set aside, of both stores | 1 of 4 (25 %) | 30 s | `a`, `b` (2) |", page)
-        self.assertIn("| those in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
+        self.assertIn("| of these, in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
         self.assertIn("| `a` | 30 s, missed | 4 of 5, 4 of 5 |", page)
         self.assertIn("| in Minos' nodes | not measured |", page)
 
