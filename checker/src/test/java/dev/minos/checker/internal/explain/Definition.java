@@ -78,7 +78,11 @@ record Definition(Model<Object> model, List<Operation> operations) {
     /** The state of that description in which a legal order of some {@code earlier} operations ends; null if none does. */
     @Nullable
     Object reached(String description, Predicate<Operation> earlier) {
-        return reached(description, earlier, steps(operations, model.initial()), 0, model.initial(), new HashSet<>());
+        // A later response may return an element twice, so it must not limit what an indeterminate drain took before.
+        List<Operation> parts = model.initial() instanceof QueueModel.State queue
+                ? Drains.splitForMinimizing(operations, queue.elements().size())
+                : operations;
+        return reached(description, earlier, ModelHistory.of(model, parts), 0, model.initial(), new HashSet<>());
     }
 
     private @Nullable Object reached(

@@ -114,6 +114,15 @@ final class EvidenceProperties {
         });
     }
 
+    @Example
+    void anIndeterminateDrainMayPrecedeAnElementThatIsDequeuedTwice() {
+        HistoryBuilder clients = History.builder();
+        clients.invoke(1, "enqueue", null, "a").ok(1).invoke(2, "drain", null).info(2);
+        clients.invoke(1, "enqueue", null, "b").ok(1);
+        clients.invoke(1, "dequeue", null).ok(1, "b").invoke(1, "dequeue", null).ok(1, "b");
+        assertNotNull(Definition.of(Models.named("queue"), clients.build()).reached("[\"b\"]", o -> o.invoked() < 6));
+    }
+
     @AfterContainer
     static void nearlyEveryFormWasMet() {
         List<String> unused = MODELS.values().stream()
