@@ -2,12 +2,15 @@ package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.sse.EventParser;
+import dev.minos.kv.client.internal.sse.LineSplitter;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -193,14 +196,15 @@ public final class Watch implements AutoCloseable {
         Call.after(client.http(), CHECK).execute(this::check);
     }
 
-    /** One connection; reads server-sent events line by line, asking for the next only while there is room. */
-    private final class Stream implements Flow.Subscriber<String> {
+    /** One connection; reads server-sent events, and asks for more only while there is room. */
+    private final class Stream implements Flow.Subscriber<List<ByteBuffer>> {
         private final URI origin;
         private Flow.@Nullable Subscription subscription;
         private boolean cancelled;
         private boolean full;
         private long heardNanos = System.nanoTime();
         private long lines;
+        private final LineSplitter splitter = new LineSplitter();
         private final EventParser parser = new EventParser();
 
         Stream(URI origin) {
@@ -209,8 +213,7 @@ public final class Watch implements AutoCloseable {
 
         HttpResponse.BodySubscriber<byte[]> body(HttpResponse.ResponseInfo info) {
             return info.statusCode() == 200
-                    ? HttpResponse.BodySubscribers.fromLineSubscriber(
-                            this, unused -> new byte[0], StandardCharsets.UTF_8, null)
+                    ? HttpResponse.BodySubscribers.fromSubscriber(this, unused -> new byte[0])
                     : HttpResponse.BodySubscribers.ofByteArray();
         }
 
@@ -252,22 +255,26 @@ public final class Watch implements AutoCloseable {
         }
 
         @Override
-        public void onNext(String line) {
+        public void onNext(List<ByteBuffer> buffers) {
             synchronized (lock) {
                 if (stream != this || closed || subscription == null) {
                     return;
                 }
                 heardNanos = System.nanoTime();
-                lines++;
-                EventParser.Dispatch complete = parser.accept(line);
-                if (complete != null) {
-                    dispatch(complete.lastEventId(), complete.type(), complete.data());
-                }
+                buffers.forEach(bytes -> splitter.accept(bytes, this::onLine));
                 if (waiting.size() < MOST_WAITING) {
                     subscription.request(1);
                 } else {
                     full = true;
                 }
+            }
+        }
+
+        private void onLine(String line) {
+            lines++;
+            EventParser.Dispatch complete = parser.accept(line);
+            if (complete != null && failure == null) {
+                dispatch(complete.lastEventId(), complete.type(), complete.data());
             }
         }
 
