@@ -49,15 +49,12 @@ public final class FuseMount implements AutoCloseable {
         return device;
     }
 
-    /**
-     * Unmounts, and gives remaining users two seconds. Returns whether none is left, in which case the device reaches
-     * end of file. Otherwise the mount is still removed, and the users are disconnected when this is closed.
-     */
-    public boolean unmount() throws IOException {
+    /** Unmounts, and gives remaining users two seconds. Any that are left are disconnected when this is closed. */
+    public void unmount() throws IOException {
         for (int i = 0; ; i++) {
             try {
                 Libc.umount2(target.toString(), i < TRIES ? 0 : MNT_DETACH);
-                return i < TRIES;
+                return;
             } catch (LastErrorException e) {
                 if (e.getErrorCode() != EBUSY || i >= TRIES) {
                     throw Descriptor.failed("unmount " + target, e);

@@ -81,6 +81,34 @@ class VolatileDiskIT {
     }
 
     @Test
+    void aCopyOfTheMountInAnotherNamespaceDoesNotPreventAPowerFailure() throws Exception {
+        assumePossible();
+        Inside.run(MountIsCopied.class);
+    }
+
+    public static final class MountIsCopied implements Inside.Body {
+        @Override
+        public void run() throws Exception {
+            try (OneNode node = new OneNode("echo x > unsynced; exec sleep 600");
+                    Injector injector = new Injector(node, FaultLog.unwritten(System::nanoTime), 1)) {
+                node.process("n1").start();
+                Await.until("a write", () -> Files.exists(node.data().resolve("unsynced")));
+                Process container =
+                        new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo ready; exec cat").start();
+                try {
+                    assertEquals("ready", container.inputReader().readLine());
+                    try (Injection failure = injector.inject(Fault.parse("unsync-drop n1"))) {
+                        assertTrue(failure.isInstalled(), failure.entry().toString());
+                        assertFalse(Files.exists(node.data().resolve("unsynced")));
+                    }
+                } finally {
+                    container.destroyForcibly().waitFor();
+                }
+            }
+        }
+    }
+
+    @Test
     @TakesLong
     void aNodeThatIsStartedMeanwhileWaitsForThePowerFailure() throws Exception {
         assumePossible();

@@ -232,12 +232,11 @@ public final class Session {
 
     /** Unmounts and waits until the last request is answered. The lock must be free: there are requests until then. */
     public void end() throws IOException {
-        if (!mount.unmount()) {
-            open = false; // the thread sees it at its next glance
-        }
+        mount.unmount();
+        // The device need not end: a mount namespace that was created meanwhile has a copy of the mount.
+        open = false;
         later.shutdownNow();
         Threads.join(thread, CLOSING);
-        open = false;
         if (thread.isAlive()) {
             throw new IOException("the file system did not stop");
         }
