@@ -9,6 +9,8 @@ workload:
     - {count: 3, rate: 10, mix: {consistent-read: 1}}
 warm-up: 1s
 plan:
-  - 0s +100ms unsync-drop n1 strict
+  # The names of a first start count as durable, so the vacuum must begin a new segment.
+  - 0s +1ms admin vacuum n1
+  - then 1s +100ms unsync-drop n1 strict
 quiet: 1s
 expect: {consistent: linearizable}
