@@ -43,15 +43,18 @@ public record Hazards(Promises promises, int nodes) {
      * What the fault risks beyond the promises.
      *
      * @param beside the faults that may be active at the same time
+     * @param together those of them that are in the same step. A failover that others cause is recognized in the run
      */
-    private Set<Hazard> of(Fault fault, List<Fault> beside) {
-        long stranded = Stream.concat(Stream.of(fault), beside.stream())
+    private Set<Hazard> of(Fault fault, List<Fault> beside, List<Fault> together) {
+        long stranded = Stream.concat(Stream.of(fault), together.stream())
                 .filter(one -> !HARMLESS.contains(FaultKind.of(one)))
                 .flatMap(Hazards::stranded)
                 .distinct()
                 .count();
         // Without more followers than these, the leader may step down or be replaced.
-        boolean sparesLeader = aimsAtFollowers(fault) && stranded <= Math.max(1, (nodes - 1) / 2);
+        boolean sparesLeader = aimsAtFollowers(fault)
+                && FaultKind.of(fault) != FaultKind.TRANSFER
+                && stranded <= Math.max(1, (nodes - 1) / 2);
         int crashed = crashed(fault);
         int spare = promises.failsOverSafely() || sparesLeader ? nodes - promises.quorum(nodes) : 0;
         Set<Hazard> risked = EnumSet.noneOf(Hazard.class);
@@ -92,10 +95,11 @@ public record Hazards(Promises promises, int nodes) {
                 .flatMap(step -> IntStream.range(0, step.faults().size()).mapToObj(i -> i == 0 || takesTurns(step)))
                 .iterator();
         return fault -> {
-            if (startsAlone.hasNext() && startsAlone.next()) {
+            boolean isInSchedule = startsAlone.hasNext();
+            if (isInSchedule && startsAlone.next()) {
                 earlier.clear();
             }
-            Set<Hazard> risked = of(fault, earlier);
+            Set<Hazard> risked = of(fault, earlier, isInSchedule ? earlier : List.of());
             risked.forEach(beyond);
             if (risked.isEmpty()) {
                 earlier.add(fault);
@@ -116,15 +120,15 @@ public record Hazards(Promises promises, int nodes) {
                 : links(fault).stream().allMatch(link -> isFollower(link.from()) || isFollower(link.to()));
     }
 
-    /** The followers that may lose touch with their leader. */
-    private static Stream<String> stranded(Fault fault) {
+    /** The followers that may lose touch with their leader. Each use of the role may draw another. */
+    private static Stream<?> stranded(Fault fault) {
         Stream<Target> ends = links(fault).isEmpty()
                 ? fault.targets().stream()
                 : links(fault).stream()
                         .filter(link -> !isFollower(link.from()) || !isFollower(link.to()))
                         .flatMap(link -> Stream.of(link.from(), link.to()));
         return ends.filter(Hazards::isFollower)
-                .flatMap(end -> end instanceof Target.Named named ? named.nodes().stream() : Stream.of(end.text()));
+                .flatMap(end -> end instanceof Target.Named named ? named.nodes().stream() : Stream.of(new Object()));
     }
 
     private static List<LinkPattern> links(Fault fault) {

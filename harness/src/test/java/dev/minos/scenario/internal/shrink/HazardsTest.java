@@ -6,6 +6,7 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +47,8 @@ final class HazardsTest {
             3; partition first-leader | follower-1                 ; true
             3; partition follower-1,follower-2                     ; true
             3; isolate follower-1 & pause follower-2               ; true
+            3; isolate follower & pause follower                   ; true
+            3; transfer follower                                   ; true
             4; partition follower-1,follower-2                     ; true
             """)
     void aLeaderIsSparedOnlyIfItKeepsAMajority(int nodes, String faults, boolean isBeyond) {
@@ -54,5 +57,13 @@ final class HazardsTest {
         assertEquals(
                 isBeyond ? Set.of(Hazard.FAILOVER) : Set.of(),
                 hazards.of(ScenarioFile.parse("s.yaml", SCENARIO.formatted(step))));
+    }
+
+    @Test
+    void aPlanMayStrikeOneFollowerAfterAnother() {
+        String plan =
+                SCENARIO.replace("schedule", "plan").formatted("0s +2s isolate follower-1, 9s +2s isolate follower-2");
+        Hazards hazards = new Hazards(new Promises(true, Promises.A_MINORITY, Set.of(Hazard.CRASH)), 3);
+        assertEquals(Set.of(), hazards.of(ScenarioFile.parse("s.yaml", plan)));
     }
 }
