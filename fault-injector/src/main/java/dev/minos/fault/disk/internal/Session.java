@@ -230,7 +230,7 @@ public final class Session {
         }
     }
 
-    /** Unmounts and waits until the last request is answered. The lock must be free: there are requests until then. */
+    /** Unmounts and stops serving; remaining requests fail. The lock must be free: there are requests until then. */
     public void end() throws IOException {
         mount.unmount();
         // The device need not end: a mount namespace that was created meanwhile has a copy of the mount.
