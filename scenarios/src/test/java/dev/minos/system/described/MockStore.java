@@ -62,6 +62,7 @@ public final class MockStore implements AutoCloseable {
         UNAVAILABLE_FOR_TWENTY_SECONDS,
         WRITES_ONLY_AT_B,
         DECLINES_FOR_TWENTY_SECONDS,
+        B_LACKS_ITS_TABLE_FOR_TWENTY_SECONDS,
         B_ANSWERS_READS_WITH_302,
         B_REJECTS_QUORUM_READS,
         APPENDS,
@@ -128,6 +129,12 @@ public final class MockStore implements AutoCloseable {
         }
         if (quirk == Quirk.DECLINES_FOR_TWENTY_SECONDS && clock.getAsLong() < 20 * SECOND) {
             return new Response(202, "later");
+        }
+        if (quirk == Quirk.B_LACKS_ITS_TABLE_FOR_TWENTY_SECONDS
+                && node.equals("b")
+                && query.contains("mode=local")
+                && clock.getAsLong() < 20 * SECOND) {
+            return new Response(400, "no such table");
         }
         String[] parts = line.split(" /data/", -1);
         if (parts.length != 2) {

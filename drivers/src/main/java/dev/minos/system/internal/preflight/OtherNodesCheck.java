@@ -27,6 +27,11 @@ record OtherNodesCheck(Session session) {
                 Request request = new Request.Read(key, mode);
                 Duration left = PATIENCE.minusNanos(session.now() - since);
                 Exchange read = session.await(node, request, left, one -> one.returned(value) || isRefusal(one, mode));
+                if (isMisread(read, value) && !read.isOk() && session.isNodeLocal(mode)) {
+                    // A replica may answer before it has begun to replicate, and then lacks even the setup's table.
+                    read = session.await(node, request, Session.STARTUP_PATIENCE, one -> one.returned(value));
+                    since = session.now();
+                }
                 if (isMisread(read, value)) {
                     session.require(() -> misread(session.send(node, request), value));
                 } else if (unseen == null && !read.returned(value) && !isRefusal(read, mode)) {

@@ -26,7 +26,7 @@ final class Session {
     /** For a response that waiting is unlikely to change. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
     /** For a store that reports itself ready before it serves. */
-    private static final Duration STARTUP_PATIENCE = Duration.ofSeconds(30);
+    static final Duration STARTUP_PATIENCE = Duration.ofSeconds(30);
 
     private static final Duration ATTEMPTS_PATIENCE = Duration.ofSeconds(5);
     private static final int MIN_ATTEMPTS = 3;
