@@ -89,6 +89,12 @@ public final class PlainRatis implements AutoCloseable {
         return peer(id);
     }
 
+    /** Starts a member with an empty log, whose only peer {@value #FIRST} is played by the test. */
+    public RaftServer.Division follower(String id) throws IOException {
+        launch(id, List.of(peer(FIRST), peer(id)));
+        return Objects.requireNonNull(servers.get(id)).getDivision(GROUP);
+    }
+
     /** Waits until it is one. */
     public RaftServer.Division leader(String id) throws Exception {
         RaftServer.Division member = Objects.requireNonNull(servers.get(id)).getDivision(GROUP);

@@ -191,7 +191,7 @@ public final class NodeAppender extends GrpcLogAppender {
         if (request.getEntriesCount() > 0) {
             pacing.sent();
         }
-        AppendEntriesRequestProto.Builder changed = request.toBuilder();
+        AppendEntriesRequestProto.Builder changed = request.toBuilder().setLeaderCommit(safeCommit(request));
         if (isNewListener) {
             // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
             changed.setInitializing(true);
@@ -206,6 +206,13 @@ public final class NodeAppender extends GrpcLogAppender {
         }
         return changed.setServerRequest(identity.stamp(request.getServerRequest()))
                 .build();
+    }
+
+    /** Given no previous entry, a follower commits one more than the request carries, although that may be another leader's. */
+    static long safeCommit(AppendEntriesRequestProto request) {
+        return request.hasPreviousLog()
+                ? request.getLeaderCommit()
+                : Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1);
     }
 
     @Override

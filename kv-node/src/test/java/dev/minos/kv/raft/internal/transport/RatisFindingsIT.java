@@ -15,6 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -27,13 +31,17 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Entries of docs/findings/README.md that no scenario shows, since Minos' nodes keep away from them or they are too rare. Each test asserts what is
@@ -144,6 +152,44 @@ final class RatisFindingsIT {
             }
             return 0;
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, INCONSISTENCY, 1", "true, SUCCESS, 2"})
+    void aHeartbeatCommitsAFirstEntryOfAnotherLeader(boolean isGuarded, AppendResult repair, long term)
+            throws Exception {
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            Division follower = ratis.follower("b");
+            RaftServer server = follower.getRaftServer();
+            server.appendEntries(append(1, -1).addEntries(firstEntry(1)).build());
+            Await.until("the entry to be flushed", () -> follower.getRaftLog().getFlushIndex() == 0);
+
+            AppendEntriesRequestProto.Builder heartbeat = append(2, 0);
+            server.appendEntries(heartbeat
+                    .setLeaderCommit(isGuarded ? NodeAppender.safeCommit(heartbeat.build()) : 0)
+                    .build());
+
+            AppendEntriesRequestProto own =
+                    append(2, 0).addEntries(firstEntry(2)).build();
+            assertEquals(repair, server.appendEntries(own).getResult());
+            assertEquals(term, follower.getRaftLog().getTermIndex(0).getTerm());
+        }
+    }
+
+    private static AppendEntriesRequestProto.Builder append(long term, long commit) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(ByteString.copyFromUtf8("a"))
+                        .setReplyId(ByteString.copyFromUtf8("b"))
+                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP)))
+                .setLeaderTerm(term)
+                .setLeaderCommit(commit);
+    }
+
+    private static LogEntryProto.Builder firstEntry(long term) {
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(-1));
     }
 
     @Test
