@@ -49,12 +49,15 @@ public final class FuseMount implements AutoCloseable {
         return device;
     }
 
-    /** Unmounts, and gives remaining users two seconds. Any that are left are disconnected when this is closed. */
-    public void unmount() throws IOException {
+    /**
+     * Unmounts, and gives remaining users two seconds. Returns whether none is left in this mount namespace. The mount
+     * is removed in any case, and remaining users are disconnected when this is closed.
+     */
+    public boolean unmount() throws IOException {
         for (int i = 0; ; i++) {
             try {
                 Libc.umount2(target.toString(), i < TRIES ? 0 : MNT_DETACH);
-                return;
+                return i < TRIES;
             } catch (LastErrorException e) {
                 if (e.getErrorCode() != EBUSY || i >= TRIES) {
                     throw Descriptor.failed("unmount " + target, e);
