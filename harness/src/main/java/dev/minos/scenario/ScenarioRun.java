@@ -7,6 +7,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.history.History;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
@@ -22,9 +23,9 @@ import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.scenario.internal.shrink.Hazards;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.Traffic;
@@ -156,7 +157,9 @@ public final class ScenarioRun {
             }
             RunJson.describe(facts, system, state.pace(), 0, 0, 0);
             RunExecution execution = new RunExecution(facts, system, state, new Displays());
-            observed = execution.observe();
+            try (MachineLoad machine = MachineLoad.of(system, facts.clock())) {
+                observed = execution.observe(machine);
+            }
             outages = execution.outages();
             // The figures of a reused cluster include earlier scenarios.
             Optional<FigureSource> source =

@@ -127,9 +127,7 @@ final class SubtleBugProperties {
             assertFalse(couldBeSeen, told);
             assertEquals(Conclusion.EXPECTED, result.conclusion(), told);
         } else if (couldBeSeen) {
-            // A missed deadline is only unknown on an overloaded machine.
-            boolean isExcused = result.conclusion() == Conclusion.UNKNOWN && told.contains("machine was overloaded");
-            assertTrue(result.conclusion() == Conclusion.VIOLATED || isExcused, told);
+            assertEquals(Conclusion.VIOLATED, result.conclusion(), told);
         }
         return couldBeSeen;
     }

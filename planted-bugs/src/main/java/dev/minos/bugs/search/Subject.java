@@ -1,6 +1,6 @@
 package dev.minos.bugs.search;
 
-import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.failure.FailureKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

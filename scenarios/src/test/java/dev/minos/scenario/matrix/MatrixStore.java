@@ -1,6 +1,7 @@
 package dev.minos.scenario.matrix;
 
 import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.matrix.Versions.Version;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
@@ -23,7 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Three nodes that misbehave as their cell says. The first of the final writes tells them that the clients have stopped. */
-final class MatrixStore extends InProcessSystem implements BoundedLag {
+final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevant, BoundedLag {
     static final String MAIN = "consistent";
     private static final String REPLICA = "stale";
     /** So many changes are served correctly first. */

@@ -4,6 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Fault;
+import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Three nodes that report no leader. Any fault takes the first one away. */
-final class ShapedStore extends InProcessSystem implements BoundedLag {
+final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevant, BoundedLag {
     private static final String FIRST = "n1";
     private static final Duration FAILOVER = Duration.ofMillis(500);
 

@@ -1,8 +1,8 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Cause;
-import dev.minos.scenario.internal.shrink.FailureKind;
-import dev.minos.scenario.internal.shrink.FailureKind.Category;
+import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.failure.FailureKind.Category;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.internal.shrink.FailureKind;
+import dev.minos.scenario.internal.failure.FailureKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.scenario.Cause;
-import dev.minos.scenario.internal.shrink.FailureKind;
-import dev.minos.scenario.internal.shrink.FailureKind.Category;
+import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.failure.FailureKind.Category;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

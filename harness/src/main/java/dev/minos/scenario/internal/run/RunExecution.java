@@ -115,7 +115,7 @@ public final class RunExecution {
     private record End(
             List<String> troubles, FinalFindings findings, LostWrites lost, long nanos, boolean allStopped) {}
 
-    public Observed observe() throws IOException, InterruptedException {
+    public Observed observe(MachineLoad machine) throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
                 OnlineChecks checks = new OnlineChecks(run, state, displays.isWatched());
                 MessageSource.Recording messages =
@@ -123,7 +123,6 @@ public final class RunExecution {
                 Recorder recorder = recorder(checks, messages);
                 StatusSampler sampler = StatusSampler.start(
                         system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
-                MachineLoad machine = MachineLoad.start(run.clock());
                 LinkSampler links = LinkSampler.start(
                         system.cluster().network(),
                         system.nodes(),

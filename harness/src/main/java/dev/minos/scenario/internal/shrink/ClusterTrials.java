@@ -8,6 +8,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;

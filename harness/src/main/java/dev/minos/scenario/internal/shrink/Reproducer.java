@@ -4,6 +4,7 @@ import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.failure.FailureKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

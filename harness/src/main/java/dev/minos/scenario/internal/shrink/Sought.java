@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.shrink;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.io.IOException;
 import java.util.LinkedHashMap;

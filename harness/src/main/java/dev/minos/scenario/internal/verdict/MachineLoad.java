@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.ForwardingSystem;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -44,6 +46,13 @@ public final class MachineLoad implements AutoCloseable {
     public MachineLoad(LongSupplier nanos) {
         this.nanos = nanos;
         this.thread = Threads.daemon("machine-load", this::watch);
+    }
+
+    /** Marks a simulated store whose delays do not depend on the machine, which then counts as idle. */
+    public interface Irrelevant {}
+
+    public static MachineLoad of(SystemUnderTest system, LongSupplier nanos) {
+        return ForwardingSystem.find(system, Irrelevant.class).isPresent() ? new MachineLoad(nanos) : start(nanos);
     }
 
     public static MachineLoad start(LongSupplier nanos) {

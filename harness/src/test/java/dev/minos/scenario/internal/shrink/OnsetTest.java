@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.shrink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.failure.FailureKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.failure.StoreFailures;
 import dev.minos.scenario.internal.result.EarlierReleases;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.shrink;
+package dev.minos.scenario.internal.failure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.shrink;
+package dev.minos.scenario.internal.failure;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.fault.internal.kind.Remains;
@@ -53,7 +53,7 @@ public record FailureKind(
         STALL
     }
 
-    static final FailureKind LOST_WRITES =
+    public static final FailureKind LOST_WRITES =
             new FailureKind(Category.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
@@ -71,7 +71,7 @@ public record FailureKind(
     }
 
     /** Whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
-    boolean covers(ModeResult result, Anomaly anomaly) {
+    public boolean covers(ModeResult result, Anomaly anomaly) {
         return equals(LOST_WRITES)
                 ? result.expectation().isStrict()
                 : family(result, anomaly.name()).key.equals(key);

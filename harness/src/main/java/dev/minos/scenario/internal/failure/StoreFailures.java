@@ -1,7 +1,7 @@
-package dev.minos.scenario.internal.shrink;
+package dev.minos.scenario.internal.failure;
 
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.internal.shrink.FailureKind.Category;
+import dev.minos.scenario.internal.failure.FailureKind.Category;
 import dev.minos.system.NodeOutput;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The kinds of the failures that no history shows. */
-final class StoreFailures {
+public final class StoreFailures {
     private static final Pattern ERROR =
             Pattern.compile("(?i)error|exception|fatal|panic|assert|abort|corrupt|checksum|\\bbad\\b");
 
@@ -25,7 +25,7 @@ final class StoreFailures {
     private StoreFailures() {}
 
     /** Lost writes, and of the other failures those of the earliest category; the later categories follow from it. */
-    static List<FailureKind> kinds(List<Clause> failures, Path nodes) {
+    public static List<FailureKind> kinds(List<Clause> failures, Path nodes) {
         List<FailureKind> kinds = failures.stream()
                 .map(failure -> kind(failure, nodes))
                 .distinct()

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.shrink;
+package dev.minos.scenario.internal.failure;
 
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
