@@ -56,6 +56,9 @@ public final class ScenarioYaml {
             lines.add("load: " + scenario.load().text());
         }
         lines.add("warm-up: " + Durations.text(scenario.timing().warmUp()));
+        if (scenario.timing().writeback()) {
+            lines.add("writeback: true");
+        }
         boolean endsWithPlan = scenario.timing().time().equals(Timing.AS_PLANNED)
                 && !scenario.plan().steps().isEmpty();
         if (!scenario.timing().time().equals(Timing.ENDLESS) && !endsWithPlan) {

@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param recoverWithin the longest time in which no write need be acknowledged although a majority is up and connected
  * @param endless whether it runs until it is stopped, checked online and not kept in memory
  * @param statesRecovery whether the scenario has chosen {@code recoverWithin}, which then also bounds a failover
+ * @param writeback whether everything that is unsynced reaches the disks at the end of the warm-up
  */
 public record Timing(
         Duration warmUp,
@@ -18,7 +19,8 @@ public record Timing(
         Duration quiet,
         Duration recoverWithin,
         boolean endless,
-        boolean statesRecovery) {
+        boolean statesRecovery,
+        boolean writeback) {
     /** The duration of an endless run: longer than any machine lasts. */
     public static final Duration ENDLESS = Duration.ofDays(3650);
 
@@ -38,6 +40,17 @@ public record Timing(
         }
     }
 
+    /** Without a writeback. */
+    public Timing(
+            Duration warmUp,
+            Duration time,
+            Duration quiet,
+            Duration recoverWithin,
+            boolean endless,
+            boolean statesRecovery) {
+        this(warmUp, time, quiet, recoverWithin, endless, statesRecovery, false);
+    }
+
     /** A time to recover counts as stated if it is not the default. */
     public Timing(Duration warmUp, Duration time, Duration quiet, Duration recoverWithin, boolean endless) {
         this(warmUp, time, quiet, recoverWithin, endless, !recoverWithin.equals(RECOVER_WITHIN));
@@ -49,7 +62,11 @@ public record Timing(
     }
 
     Timing withTime(Duration other) {
-        return new Timing(warmUp, other, quiet, recoverWithin, endless, statesRecovery);
+        return new Timing(warmUp, other, quiet, recoverWithin, endless, statesRecovery, writeback);
+    }
+
+    public Timing withWriteback() {
+        return new Timing(warmUp, time, quiet, recoverWithin, endless, statesRecovery, true);
     }
 
     /**

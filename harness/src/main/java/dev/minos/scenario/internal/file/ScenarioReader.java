@@ -30,6 +30,7 @@ public final class ScenarioReader {
             "workload",
             "load",
             "warm-up",
+            "writeback",
             "time",
             "quiet",
             "recover-within",
@@ -140,7 +141,8 @@ public final class ScenarioReader {
                 yaml.duration("quiet", Duration.ofSeconds(2)),
                 yaml.has("recover-within") ? Fields.positive(yaml, "recover-within") : Timing.RECOVER_WITHIN,
                 yaml.truth("endless"),
-                yaml.has("recover-within"));
+                yaml.has("recover-within"),
+                yaml.truth("writeback"));
     }
 
     private static @Nullable String until(YamlMap yaml, Workload workload) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.Disk;
 import dev.minos.fault.Injector;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.ClientContext;
@@ -32,7 +33,7 @@ record Phases(
     private static final int WARM_UP_WRITES = 10;
 
     void follow(Injector injector, ClientContext shift, Clients clients, EventMonitor events)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Scenario scenario = run.scenario();
         state.enter("warm-up");
         LongSupplier acknowledged = writes.fromNow();
@@ -40,6 +41,9 @@ record Phases(
         if (scenario.generated()) {
             // An episode can be over before its clients have started, if they are processes or the machine is busy.
             pause(LONGEST_WARM_UP, () -> acknowledged.getAsLong() < WARM_UP_WRITES);
+        }
+        if (scenario.timing().writeback()) {
+            writeBack(shift.system());
         }
         state.enter("running");
         String until = scenario.timing().endless() ? null : scenario.until();
@@ -58,6 +62,15 @@ record Phases(
         state.enter("quiet");
         pause(scenario.timing().quiet(), () -> true);
         conditions.awaitRest();
+    }
+
+    private static void writeBack(SystemUnderTest system) throws IOException {
+        for (String node : system.nodes()) {
+            Disk disk = system.cluster().disk(node);
+            if (disk != null) {
+                disk.sync();
+            }
+        }
     }
 
     /** Null for a run that nothing but a violation ends early. */

@@ -113,7 +113,8 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
                     timing.quiet(),
                     timing.recoverWithin(),
                     timing.endless(),
-                    timing.statesRecovery());
+                    timing.statesRecovery(),
+                    timing.writeback());
             draft.seed = seed;
             // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
             // for.

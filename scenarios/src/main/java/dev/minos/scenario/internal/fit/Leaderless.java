@@ -44,7 +44,13 @@ public final class Leaderless {
                 Duration once = draft.schedule.stream().map(Step::length).reduce(Duration.ZERO, Duration::plus);
                 Timing old = aimed.timing();
                 draft.timing = new Timing(
-                        old.warmUp(), once, old.quiet(), old.recoverWithin(), old.endless(), old.statesRecovery());
+                        old.warmUp(),
+                        once,
+                        old.quiet(),
+                        old.recoverWithin(),
+                        old.endless(),
+                        old.statesRecovery(),
+                        old.writeback());
             }
         });
     }
