@@ -7,7 +7,6 @@ import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Outcome;
-import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -15,6 +14,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.WriteModes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A store that misbehaves on command, and knows from its own journal whether a client could see that. Each node has a copy
  * of the data for each read mode. It counts writes, not time, so a slow machine changes little. Safe for many threads.
  */
-final class MisbehavingStore extends InProcessSystem implements MachineLoad.Irrelevant, BoundedLag, WriteModes {
+final class MisbehavingStore extends InProcessSystem implements Simulated, BoundedLag, WriteModes {
     static final String STRONGEST = "consistent";
     static final String LINEARIZABLE_REPLICA = "synchronous";
     /** The store has misbehaved once it has acknowledged so many writes. */

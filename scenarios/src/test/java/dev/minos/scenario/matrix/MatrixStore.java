@@ -1,7 +1,6 @@
 package dev.minos.scenario.matrix;
 
 import dev.minos.history.Outcome;
-import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.matrix.Versions.Version;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
@@ -13,31 +12,37 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.Simulated;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Three nodes that misbehave as their cell says. The first of the final writes tells them that the clients have stopped. */
-final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevant, BoundedLag {
+final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag {
     static final String MAIN = "consistent";
     private static final String REPLICA = "stale";
     /** So many changes are served correctly first. */
     private static final int ONSET = 15;
 
+    private static final int TURNS = 15;
     private static final Duration STALL = Duration.ofMillis(600);
 
     private final Cell cell;
+    private final int clients;
     private final Set<Capability> capabilities = new HashSet<>();
     private final Thread setUp = Thread.currentThread();
     private final Versions data = new Versions();
     private final Set<List<Object>> asked = new HashSet<>();
     private final Set<String> writers = new HashSet<>();
+    private final Map<Thread, Integer> requests = new HashMap<>();
     private String victim = "";
     private long onsetNanos;
     private int changes;
@@ -49,6 +54,7 @@ final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevan
     MatrixStore(Cell cell, long seed) {
         super("matrix", 3);
         this.cell = cell;
+        this.clients = cell.scenario().workload().clients();
         capabilities.add(Capability.CAS);
         if (seed % 2 == 0 || !cell.kind().missing(capabilities).isEmpty()) {
             capabilities.addAll(cell.kind().needs());
@@ -66,7 +72,19 @@ final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevan
         };
     }
 
+    /** Until the misbehaviour can be seen, or every client of a correct store has had some turns. */
+    @Override
+    public synchronized boolean needsTraffic() {
+        return cell.misbehaviour().isCorrect()
+                ? requests.entrySet().stream()
+                                .filter(one -> !one.getKey().equals(setUp) && one.getValue() >= TURNS)
+                                .count()
+                        < clients
+                : !couldBeSeen();
+    }
+
     private synchronized Reply serve(String node, Request request) {
+        requests.merge(Thread.currentThread(), 1, Integer::sum);
         if (cell.kind().needs().contains(Capability.TRANSACTIONS) && !(request instanceof Transaction)) {
             isQuiet = true;
             return Reply.unsupported(request);
@@ -97,7 +115,7 @@ final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevan
         boolean refuses = switch (cell.misbehaviour()) {
             case NEVER_WRITES_AGAIN -> isQuiet;
             case LOCKS_USED_KEYS -> !request.key().startsWith("final-");
-            case STALLS -> System.nanoTime() - onsetNanos < STALL.toNanos();
+            case STALLS -> !couldBeSeen() || System.nanoTime() - onsetNanos < STALL.toNanos();
             default -> false;
         };
         if (isHit && refuses) {
@@ -117,6 +135,11 @@ final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevan
                             data.keys.entrySet(),
                             Comparator.comparingInt(key -> key.getValue().size()))
                     .getKey();
+            if (cell.is("registers")
+                    && Set.of(Misbehaviour.INVENTS, Misbehaviour.GOES_BACK).contains(cell.misbehaviour())) {
+                // The busiest key may be that of the racers, which no client reads.
+                victim = "k0";
+            }
             onsetNanos = System.nanoTime();
         }
         return luck == 13 ? Reply.info("timeout", null) : reply;
@@ -160,6 +183,8 @@ final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevan
     private @Nullable Version early(String key) {
         List<Version> all = data.keys.getOrDefault(key, List.of());
         return all.stream()
+                // A balance may return to an earlier value.
+                .filter(one -> !one.value().equals(Versions.value(data.latest(key))))
                 .filter(one -> one.author().equals(setUp)
                         || all.stream()
                                 .anyMatch(later -> later.index() > one.index()
@@ -176,6 +201,7 @@ final class MatrixStore extends InProcessSystem implements MachineLoad.Irrelevan
     }
 
     private synchronized EventStream.@Nullable Told after(String prefix, long index) {
+        requests.merge(Thread.currentThread(), 1, Integer::sum);
         return data.events.stream()
                 .filter(event -> event.version() > index && event.key().startsWith(prefix))
                 .findFirst()

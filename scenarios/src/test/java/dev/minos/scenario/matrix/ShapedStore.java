@@ -4,7 +4,6 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Fault;
-import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -13,27 +12,35 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.UnbreakableCluster;
+import dev.minos.testing.Await;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Three nodes that report no leader. Any fault takes the first one away. */
-final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevant, BoundedLag {
+final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag {
     private static final String FIRST = "n1";
     private static final Duration FAILOVER = Duration.ofMillis(500);
+    private static final Duration OUTAGE = Duration.ofMillis(2500);
 
     private final Shape shape;
     private final Promises promises;
     private final Map<String, String> values = new HashMap<>();
+    /** When the writes of each key were refused at each node, while the key's owner was away. */
+    private final Map<List<String>, List<Long>> refusals = new HashMap<>();
+
     private boolean isAway;
     private boolean hasReturned;
     private boolean isReplaced;
-    private long awayNanos;
+    private int writesSinceFailover;
 
     ShapedStore(Shape shape, Promises promises) {
         super("shaped", 3);
@@ -49,7 +56,7 @@ final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevan
     }
 
     private synchronized Reply serve(String node, Request request) {
-        if (isAway && shape.failsOver() && System.nanoTime() - awayNanos > FAILOVER.toNanos()) {
+        if (isAway && shape.failsOver() && hasRefusedAKeyFor(FAILOVER)) {
             values.keySet()
                     .removeIf(key -> shape == Shape.SHARDS_WITH_EMPTY_REPLICAS
                             && owner(key, node).equals(FIRST));
@@ -57,6 +64,10 @@ final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevan
         }
         String owner = owner(request.key(), node);
         if (isAway && (node.equals(FIRST) || owner.equals(FIRST))) {
+            if (request.changes()) {
+                refusals.computeIfAbsent(List.of(request.key(), node), first -> new ArrayList<>())
+                        .add(System.nanoTime());
+            }
             return Reply.fail("connection refused", null);
         }
         if (shape == Shape.UNROUTED_SHARDS_WITH_REPLICAS && !owner.equals(node)) {
@@ -71,6 +82,7 @@ final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevan
                 && !write.key().startsWith("final-")) {
             return Reply.fail("read-only", owner);
         }
+        writesSinceFailover += isReplaced ? 1 : 0;
         values.put(write.key(), write.value());
         return Reply.ok(null, -1, owner);
     }
@@ -123,10 +135,22 @@ final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevan
         return Duration.ofMillis(shape.isWrong() ? 10 : 30_000);
     }
 
+    /** The first refusal may precede the fault's entry in the log, so it does not count. */
+    private boolean hasRefusedAKeyFor(Duration time) {
+        return refusals.keySet().stream()
+                .anyMatch(one -> Stream.of("n2", "n3")
+                        .map(node -> refusals.getOrDefault(List.of(one.get(0), node), List.of()))
+                        .allMatch(nanos ->
+                                nanos.size() > 3 && nanos.get(nanos.size() - 1) - nanos.get(1) > time.toNanos()));
+    }
+
+    private synchronized boolean haveClientsSeenTheShape() {
+        return shape.failsOver() ? writesSinceFailover >= 30 : shape == Shape.LEADERLESS || hasRefusedAKeyFor(OUTAGE);
+    }
+
     private synchronized void away(boolean now) {
         hasReturned = !now;
         isAway = now;
-        awayNanos = System.nanoTime();
     }
 
     private final class Absence implements Effect {
@@ -147,6 +171,7 @@ final class ShapedStore extends InProcessSystem implements MachineLoad.Irrelevan
 
         @Override
         public void undo() {
+            Await.until("the clients have seen the outage or the failover", ShapedStore.this::haveClientsSeenTheShape);
             away(false);
         }
 

@@ -47,9 +47,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and at all, for one key and for all. {@link Cell#whyLeftOut} has the reason for each cell that is not run.
  */
 final class TestbedProperties {
-    /** A short run can end before its clients have met the misbehaviour, or have read enough. */
-    private static final int ATTEMPTS = 12;
-
     /** One random cell for each pair of a workload and a misbehaviour. */
     @Property(tries = 1, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void everyWorkloadMeetsEveryMisbehaviour(@ForAll long seed) throws Exception {
@@ -85,44 +82,34 @@ final class TestbedProperties {
     }
 
     private static String mistake(Shape shape, Promises promises) throws Exception {
-        Scenario scenario = ScenarioFile.parse("shape.yaml", """
+        boolean goesOn = shape.failsOver() || shape == Shape.LEADERLESS;
+        Scenario scenario =
+                ScenarioFile.parse("shape.yaml", """
                 name: shape
                 description: The first node is away.
                 nodes: 3
-                workload: {keys: 3, clients: [{count: 3, rate: 60, mix: {write: 2, consistent-read: 1}}]}
+                workload: {keys: 3, clients: [{count: 3, rate: 120, mix: {write: 2, consistent-read: 1}}]}
                 warm-up: 0s
                 time: 3001ms
                 schedule: [{wait: 1ms, until: {writes: 60, within: 60s}}, {fault: pause n1, for: 3s, reach: failover}]
                 quiet: 0s
-                recover-within: 2s
-                reach-within: 3s
+                recover-within: %s
+                reach-within: %s
                 expect: {consistent: linearizable}
-                """);
-        boolean stalls = promises.servesWithAnyMajority(3) && !shape.failsOver() && shape != Shape.LEADERLESS;
-        String last = "";
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            RunResult result = run(scenario, new ShapedStore(shape, promises), attempt);
-            last = shape + " under " + promises + ": " + result.sentence() + " "
-                    + result.conditions().reached().text();
-            // A busy machine may leave the clients no turn during the failover.
-            if (result.conclusion() != Conclusion.UNKNOWN && (!shape.failsOver() || last.contains("1 failover"))) {
-                boolean isRight =
-                        result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
-                                && result.observations().reasons().stream()
-                                                .anyMatch(reason -> reason.kind() == Clause.Kind.STALL)
-                                        == stalls
-                                && last.contains("1 failover") == shape.failsOver()
-                                && last.contains("no node accepts a write of k") == (shape == Shape.SHARDS_THAT_FREEZE)
-                                && last.contains("beyond the promise")
-                                        == (shape == Shape.SHARDS_WITH_EMPTY_REPLICAS
-                                                && promises.survives().isEmpty());
-                // Overload may also leave one of two violations undecided.
-                if (isRight || !result.observations().untested().toString().contains("overloaded")) {
-                    return isRight ? "" : last;
-                }
-            }
-        }
-        return "never decided: " + last;
+                """.formatted(goesOn ? "10m" : "2s", goesOn ? "60s" : "3s"));
+        boolean stalls = promises.servesWithAnyMajority(3) && !goesOn;
+        RunResult result = run(scenario, new ShapedStore(shape, promises), 0);
+        String told = shape + " under " + promises + ": " + result.sentence() + " "
+                + result.conditions().reached().text();
+        boolean isRight = result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
+                && result.observations().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL)
+                        == stalls
+                && told.contains("1 failover") == shape.failsOver()
+                && told.contains("no node accepts a write of k") == (shape == Shape.SHARDS_THAT_FREEZE)
+                && told.contains("beyond the promise")
+                        == (shape == Shape.SHARDS_WITH_EMPTY_REPLICAS
+                                && promises.survives().isEmpty());
+        return isRight ? "" : told;
     }
 
     private static List<Cell> cells() {
@@ -143,7 +130,7 @@ final class TestbedProperties {
     }
 
     /** The runs mostly wait, so they overlap. */
-    private static void verify(Collection<Callable<String>> runs, int atOnce) throws Exception {
+    static void verify(Collection<Callable<String>> runs, int atOnce) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(atOnce);
         try {
             List<String> wrong = new ArrayList<>();
@@ -159,29 +146,11 @@ final class TestbedProperties {
         }
     }
 
-    /** Empty if the verdict is right. Only a run that proves nothing either way is repeated. */
+    /** Empty if the verdict is right. */
     private static String mistake(Cell cell, long seed) throws Exception {
-        String last = "";
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            MatrixStore store = new MatrixStore(cell, seed + attempt);
-            RunResult result = run(cell.scenario(), store, seed + attempt);
-            last = cell + ": " + result.sentence();
-            boolean isCorrect = cell.misbehaviour().isCorrect();
-            if (!isCorrect
-                    && store.couldBeSeen()
-                    && result.conclusion() == Conclusion.UNKNOWN
-                    && last.contains("machine was overloaded")) {
-                // It was found, but a missed deadline is only unknown on such a machine.
-                return "";
-            }
-            if (result.conclusion() != Conclusion.UNKNOWN && (isCorrect || store.couldBeSeen())) {
-                return result.conclusion() == (isCorrect ? Conclusion.EXPECTED : Conclusion.VIOLATED)
-                                && isListed(cell, result)
-                        ? ""
-                        : last;
-            }
-        }
-        return "never decided: " + last;
+        RunResult result = run(cell.scenario(), new MatrixStore(cell, seed), seed);
+        Conclusion right = cell.misbehaviour().isCorrect() ? Conclusion.EXPECTED : Conclusion.VIOLATED;
+        return result.conclusion() == right && isListed(cell, result) ? "" : cell + ": " + result.sentence();
     }
 
     /** A failure is in the list of checks, and a correct store has had all final checks that its level allows. */

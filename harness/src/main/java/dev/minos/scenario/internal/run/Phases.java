@@ -14,8 +14,10 @@ import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Simulated;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,10 @@ record Phases(
         injector.healAll();
         state.enter("quiet");
         pause(scenario.timing().quiet(), () -> true);
+        Optional<Simulated> simulated = ForwardingSystem.find(shift.system(), Simulated.class);
+        pause(
+                scenario.reachWithin(),
+                () -> simulated.filter(Simulated::needsTraffic).isPresent());
         conditions.awaitRest();
     }
 

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Simulated;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -48,11 +49,9 @@ public final class MachineLoad implements AutoCloseable {
         this.thread = Threads.daemon("machine-load", this::watch);
     }
 
-    /** Marks a simulated store whose delays do not depend on the machine, which then counts as idle. */
-    public interface Irrelevant {}
-
+    /** The machine of a simulated store counts as idle. */
     public static MachineLoad of(SystemUnderTest system, LongSupplier nanos) {
-        return ForwardingSystem.find(system, Irrelevant.class).isPresent() ? new MachineLoad(nanos) : start(nanos);
+        return ForwardingSystem.find(system, Simulated.class).isPresent() ? new MachineLoad(nanos) : start(nanos);
     }
 
     public static MachineLoad start(LongSupplier nanos) {
