@@ -20,11 +20,11 @@ RECORD = DATA / "build.json"
 # Arguments of `planted-bugs/hunt search`. A trial that an earlier line has run is not run again.
 SEARCHES = (
     "--parts benchmark --set-aside --seed 101 --replays 5",
-    "--parts alarms --limit 180 none paxos-none",
+    "--parts alarms --limit 180 none paxos-none txn-none",
     "--parts alarms --limit 240 minos etcd",
     "--parts benchmark --set-aside --seed 102",
     "--parts benchmark --set-aside --seed 103",
-    "--parts benchmark --seed 101 raft",
+    "--parts benchmark --seed 101 raft txn",
     "--parts planted --limit 180",
 )
 

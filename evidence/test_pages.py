@@ -27,6 +27,14 @@ class PagesTest(unittest.TestCase):
         self.assertIn("| `a` | 30 s, missed | 4 of 5, 4 of 5 |", page)
         self.assertIn("| in Minos' nodes | not measured |", page)
 
+    def test_the_transaction_store_has_rows_once_it_is_measured(self) -> None:
+        raft = trial("a", [30], "raft", "set-aside")
+        self.assertNotIn("transaction", pages.search([raft]))
+        page = pages.search([raft, trial("b", [], "txn", "set-aside"), trial("c", [9], "txn", "tuned")])
+        self.assertIn("| set aside, of all three stores | 1 of 2 (50 %) | 30 s | `b` |", page)
+        self.assertIn("| set aside, of the transaction store | 0 of 1 (0 %) |", page)
+        self.assertIn("| the others of the transaction store | 1 of 1 (100 %) | 9 s |", page)
+
     def test_a_measurement_that_was_stopped_says_so(self) -> None:
         with tempfile.TemporaryDirectory() as data:
             Path(data, "build.json").write_text('{"commit": "abc", "machine": "2 cores"}')

@@ -6,9 +6,10 @@ import time
 
 import mistakes
 import web
+from files import log
 from network import Network, address, members
 from node import Node
-from storage import Storage, log
+from storage import Storage
 
 
 def options() -> argparse.Namespace:

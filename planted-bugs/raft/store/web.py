@@ -1,4 +1,4 @@
-"""HTTP with JSON bodies. A body that is no object with a `key` counts as an empty command."""
+"""HTTP with JSON bodies. A body that is no object with a `key` or `steps` counts as an empty command."""
 import json
 from typing import Callable
 
@@ -27,5 +27,6 @@ def serve(network: Network, connection: Connection, route: Callable[[bytes, Mess
     except (ValueError, IndexError):
         path, command = bytearray(), None
     connection.received.clear()
-    has_key = isinstance(command, dict) and isinstance(command.get("key"), str)
-    route(bytes(path), command if has_key else {}, reply)
+    fields = command if isinstance(command, dict) else {}
+    is_command = isinstance(fields["key"], str) if "key" in fields else isinstance(fields.get("steps"), list)
+    route(bytes(path), fields if is_command else {}, reply)

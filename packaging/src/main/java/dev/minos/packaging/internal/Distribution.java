@@ -74,7 +74,8 @@ public final class Distribution {
                 "ARCHITECTURE.md",
                 "CONTRIBUTING.md",
                 "planted-bugs/raft/README.md",
-                "planted-bugs/paxos/README.md")) {
+                "planted-bugs/paxos/README.md",
+                "planted-bugs/txn/README.md")) {
             copy(name, name);
         }
         List<Path> documents = new ArrayList<>(files(source.resolve("systems"), "[^/]*\\.(md|yaml|json|xml)"));

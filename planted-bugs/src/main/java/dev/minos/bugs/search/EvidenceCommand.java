@@ -37,7 +37,7 @@ public final class EvidenceCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SYSTEM",
             description =
-                    "Only these, such as StaleRead, etcd, a bug of a benchmark, raft, paxos or disk for several, or none and paxos-none for the correct stores. Default: all.")
+                    "Only these, such as StaleRead, etcd, a bug of a benchmark, raft, paxos, txn or disk for several, or none, paxos-none and txn-none for the correct stores. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -133,6 +133,7 @@ public final class EvidenceCommand implements Callable<Integer> {
                 Subject.Benchmark.RAFT,
                 Subject.Benchmark.RAFT_WITH_LEASE,
                 Subject.Benchmark.PAXOS,
+                Subject.Benchmark.TXN,
                 new Subject.Store("minos", "minos", null),
                 new Subject.Store("etcd", "etcd", null))) {
             if (isChosen(sound)) {

@@ -60,13 +60,14 @@ sealed interface Subject {
         static final Benchmark RAFT = new Benchmark("raft", "none", "", List.of());
         static final Benchmark RAFT_WITH_LEASE = new Benchmark("raft", "lease-none", "", List.of());
         static final Benchmark PAXOS = new Benchmark("paxos", "paxos-none", "", List.of());
+        static final Benchmark TXN = new Benchmark("txn", "txn-none", "", List.of());
 
         private static final Path DIRECTORY = Path.of(System.getProperty("minos.benchmarks", "planted-bugs"));
         private static final String DECISIONS = "decisions.txt";
 
         static List<Benchmark> mistakes() throws IOException {
             List<Benchmark> all = new ArrayList<>();
-            for (String store : List.of(RAFT.store, PAXOS.store)) {
+            for (String store : List.of(RAFT.store, PAXOS.store, TXN.store)) {
                 List<String> lines = Files.readAllLines(DIRECTORY.resolve(store + "/mistakes.tsv"));
                 for (int row = 1; row < lines.size(); row++) {
                     String[] cells = lines.get(row).split("\t", -1);
@@ -79,8 +80,12 @@ sealed interface Subject {
 
         /** The same store without the mistake. */
         Benchmark control() {
-            Benchmark correct = store.equals(PAXOS.store) ? PAXOS : name.startsWith("lease-") ? RAFT_WITH_LEASE : RAFT;
-            return new Benchmark(store, correct.name, scenario, List.of());
+            Benchmark raft = name.startsWith("lease-") ? RAFT_WITH_LEASE : RAFT;
+            return new Benchmark(store, store.equals(raft.store) ? raft.name : store + "-none", scenario, List.of());
+        }
+
+        boolean survivesStrictDisk() {
+            return !store.equals(RAFT.store);
         }
 
         Path scenarioFile() {
@@ -91,7 +96,7 @@ sealed interface Subject {
         public String system(Path home) throws IOException {
             String text = Files.readString(DIRECTORY.resolve(store + "/system.yaml"))
                     .replace("{here}/planted-bugs", quoted(DIRECTORY.toAbsolutePath()))
-                    .replace("--mistake=none", "--mistake=" + (name.equals(PAXOS.name) ? "none" : name))
+                    .replace("--mistake=none", "--mistake=" + (name.equals(store + "-none") ? "none" : name))
                     .replace("--decisions=/dev/null", "'--decisions=" + quoted(home.resolve(DECISIONS)) + "'");
             return Files.writeString(home.resolve("system.yaml"), text).toString();
         }

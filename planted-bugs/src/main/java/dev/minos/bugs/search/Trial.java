@@ -1,7 +1,5 @@
 package dev.minos.bugs.search;
 
-import dev.minos.scenario.Conclusion;
-import dev.minos.search.internal.SearchRecord;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -64,15 +62,9 @@ record Trial(
     record Episodes(long all, long passed, long undecided) {
         static final Episodes NONE = new Episodes(0, 0, 0);
 
-        static Episodes of(SearchRecord search) {
-            return new Episodes(
-                    search.episodes(), search.passed(), search.episodes() - search.passed() - search.violated());
-        }
-
-        Episodes plus(String outcome) {
-            boolean hasPassed = outcome.equals(Conclusion.EXPECTED.text());
-            boolean isVerdict = hasPassed || outcome.equals(Conclusion.VIOLATED.text());
-            return new Episodes(all + 1, passed + (hasPassed ? 1 : 0), undecided + (isVerdict ? 0 : 1));
+        /** Adds those of one command. An episode that neither passed nor showed a violation is undecided. */
+        Episodes plus(long episodes, long passes, long violations) {
+            return new Episodes(all + episodes, passed + passes, undecided + episodes - passes - violations);
         }
     }
 

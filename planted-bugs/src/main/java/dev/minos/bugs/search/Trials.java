@@ -6,6 +6,7 @@ import dev.minos.bugs.Bugs;
 import dev.minos.fault.Trees;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Timing;
@@ -83,7 +84,7 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                 attempt.seconds(),
                 attempt.found,
                 attempt.unrelated,
-                attempt.searches.isEmpty() ? attempt.episodes : Trial.Episodes.of(searched),
+                attempt.episodes,
                 searched.steps().size(),
                 searched.struck(),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
@@ -133,9 +134,7 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                 if (part != Trial.Part.ALARMS) {
                     words.addAll(List.of("--stop-at-violation", "--replays=0"));
                 }
-                if (subject instanceof Subject.Benchmark store
-                        && store.control().name().equals(Subject.Benchmark.PAXOS.name())) {
-                    // That store promises to survive it.
+                if (subject instanceof Subject.Benchmark store && store.survivesStrictDisk()) {
                     words.add("--with=strict-disk");
                 }
                 Path out = home.resolve("seed-" + seed);
@@ -161,6 +160,8 @@ record Trials(Path directory, @Nullable Path results, int replays) {
                                     reproduced(scenario, finding.path("key").asText(), times)));
                 }
                 searches.add(search);
+                SearchRecord searched = SearchRecord.read(List.of(search));
+                episodes = episodes.plus(searched.episodes(), searched.passed(), searched.violated());
                 stopped = !result.path("findings").isEmpty();
             }
         }
@@ -218,8 +219,10 @@ record Trials(Path directory, @Nullable Path results, int replays) {
             List<String> words = new ArrayList<>(List.of("run", file.toString(), "--stop-at-violation"));
             words.addAll(options);
             JsonNode run = minos(words, home, left()).path("scenarios").path(0);
-            episodes = episodes.plus(run.path("outcome").asText());
-            if (run.path("outcome").asText().equals("violated")) {
+            String outcome = run.path("outcome").asText();
+            boolean isViolated = outcome.equals(Conclusion.VIOLATED.text());
+            episodes = episodes.plus(1, outcome.equals(Conclusion.EXPECTED.text()) ? 1 : 0, isViolated ? 1 : 0);
+            if (isViolated) {
                 Path directory = Path.of(run.path("directory").asText());
                 FailureKind kind = FailureKind.of(directory);
                 add(directory, new Trial.Finding(kind == null ? "violation" : kind.description(), seconds(), 0, 0));

@@ -58,6 +58,7 @@ class EvidenceTest {
     void everyMistakeIsInTheStoreHasAScenarioAndIsOnThePage() throws IOException {
         assertDescribed(Path.of("raft"), "consensus", "follower", "leader", "replica", "service", "storage");
         assertDescribed(Path.of("paxos"), "node", "proposal", "storage");
+        assertDescribed(Path.of("txn"), "coordinator", "participant", "storage");
     }
 
     private static void assertDescribed(Path benchmark, String... modules) throws IOException {

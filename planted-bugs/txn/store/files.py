@@ -1,0 +1,1 @@
+../../paxos/store/files.py

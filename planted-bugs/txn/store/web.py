@@ -1,0 +1,1 @@
+../../raft/store/web.py
