@@ -34,6 +34,10 @@ public record Clause(Kind kind, String sentence, String node, int exitCode, Stri
         FAULT_NOT_VERIFIED,
         /** A kind of request was not sent, or never succeeded, while faults were active. */
         IDLE_DURING_FAULTS,
+        /** Writes were lost under faults that the store neither promises nor was held to survive. */
+        BEYOND_PROMISE,
+        /** The machine was too busy for a deadline to count. */
+        OVERLOADED,
         OTHER;
 
         @JsonValue

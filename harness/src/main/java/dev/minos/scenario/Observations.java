@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * @param untested why the run proves too little, such as a fault without effect or a gap in the traffic
  * @param interrupted whether the user stopped the run before its end
  * @param remark sentences that are appended to the verdict; may be empty
- * @param reasons what the clauses of {@code storeFailures} and {@code untested} mean; a clause may have none
+ * @param reasons what the clauses of {@code storeFailures} and {@code untested} mean; a clause may have none.
+ *     Overload and a loss beyond the promise are listed only here
  * @param checks how the checks ended that are not those of a read mode
  */
 public record Observations(

@@ -1,13 +1,12 @@
 package dev.minos.scenario;
 
-import dev.minos.checker.Anomaly;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.history.History;
 import dev.minos.scenario.internal.client.RunState;
-import dev.minos.scenario.internal.failure.Hazards;
+import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
@@ -40,7 +39,6 @@ import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -270,8 +268,7 @@ public final class ScenarioRun {
                 .and(stalls(observed))
                 .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark))
                 .and(Observations.of(List.of(), detour));
-        RunRecord recorded =
-                recorded(observed, traffic, seen.and(limits(modes, seen)).and(beyondPromises(observed, modes, seen)));
+        RunRecord recorded = withPromises(observed, modes, recorded(observed, traffic, seen.and(limits(modes, seen))));
         RunVerdict verdict = Verdicts.of(modes, recorded);
         if (verdict.conclusion() != Conclusion.VIOLATED || verdict.cause() == Cause.VIOLATION_NOT_SHOWN) {
             return verdict;
@@ -280,37 +277,9 @@ public final class ScenarioRun {
         return Verdicts.of(modes, recorded.with(new Observations(List.of(), List.of(), List.of(), false, crashes)));
     }
 
-    /** Says if a failure is one that the store does not promise to avoid. It is a failure all the same. */
-    private Observations beyondPromises(Observed observed, List<ModeResult> modes, Observations seen) {
-        int nodes = observed.voters().size();
-        List<Anomaly> anomalies = modes.stream()
-                .filter(mode -> !mode.met())
-                .flatMap(mode -> mode.anomalies().stream())
-                .toList();
-        List<String> clauses = new ArrayList<>();
-        if ((!observed.lostWrites().isEmpty() || !anomalies.isEmpty())
-                && anomalies.stream().allMatch(anomaly -> Promises.mayExcuse(anomaly.name()))) {
-            Set<Promises.Hazard> hazards = new Hazards(declared, nodes).of(facts.scenario());
-            if (conditions.reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0
-                    && declared.failsOver()
-                    && !declared.failsOverSafely()) {
-                hazards.add(Promises.Hazard.FAILOVER);
-            }
-            hazards.forEach(hazard -> clauses.add(hazard.disclaimer()));
-        }
-        if (facts.scenario().holdTo().contains(Promises.MAJORITY)
-                && !declared.servesWithAnyMajority(nodes)
-                && seen.reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL)) {
-            clauses.add("the store does not promise to serve with any majority");
-        }
-        return new Observations(
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                clauses.isEmpty()
-                        ? ""
-                        : "These faults are beyond the promise: " + String.join(", and ", clauses) + ".");
+    private RunRecord withPromises(Observed observed, List<ModeResult> modes, RunRecord recorded) {
+        return recorded.with(
+                new BeyondPromise(facts.scenario(), declared, observed.voters().size()).decide(modes, recorded));
     }
 
     /** The figures of a run that was cut short are not judged. */
@@ -344,7 +313,7 @@ public final class ScenarioRun {
         Traffic traffic = tally.traffic().until(observed.online().stop());
         seen = seen.and(Objects.requireNonNull(liveness).listed(tally.stalls()));
         // The online check does not tell a lost value from an invented one, so no promise is cited for either.
-        return Verdicts.of(modes, recorded(observed, traffic, seen.and(beyondPromises(observed, List.of(), seen))));
+        return Verdicts.of(modes, withPromises(observed, List.of(), recorded(observed, traffic, seen)));
     }
 
     private RunRecord recorded(Observed observed, Traffic traffic, Observations seen) {
@@ -361,6 +330,7 @@ public final class ScenarioRun {
                 .servesWithAnyMajority(observed.voters().size());
         return new RunRecord(
                 seen.and(Observations.of(List.of(), traffic.gaps(facts.scenario(), failsOver)))
+                        .and(observed.machine().during(observed.begunNanos(), observed.endNanos()))
                         .and(new Observations(List.of(), List.of(), List.of(), false, stopped)),
                 observed.lostWrites(),
                 observed.online(),

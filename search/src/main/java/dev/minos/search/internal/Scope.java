@@ -8,7 +8,6 @@ import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.generate.Choices;
@@ -255,13 +254,6 @@ public final class Scope {
                 && system.promises().tolerates() != 0
                 && repertoire.removal() != null
                 && hasSpare(repertoire.sizes().get(0));
-    }
-
-    /** Whether the store failed over although the faults were chosen to avoid that, since it may then lose writes. */
-    boolean isBeyondPromises(RunResult episode) {
-        return system.promises().failsOver()
-                && !system.promises().failsOverSafely()
-                && Elections.hasFailedOver(episode);
     }
 
     CrashPoints.Rules crashRules() {

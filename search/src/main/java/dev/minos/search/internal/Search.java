@@ -12,17 +12,18 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.Contention;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -277,11 +278,9 @@ public final class Search {
         List<FailureKind> symptoms = result.conclusion() == Conclusion.VIOLATED
                 ? Symptoms.without(excused, result.cause(), FailureKind.findings(run))
                 : List.of();
-        if (scope.isBeyondPromises(result)) {
-            symptoms = symptoms.stream()
-                    .filter(kind -> !kind.isWrongData() || !Promises.mayExcuse(kind.key()))
-                    .toList();
-        }
+        symptoms = symptoms.stream()
+                .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
+                .toList();
         if (symptoms.isEmpty()) {
             boolean hasPassed = result.conclusion() == Conclusion.EXPECTED;
             Conclusion conclusion = result.conclusion() == Conclusion.VIOLATED || (hasPassed && gap != null)

@@ -17,11 +17,11 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.verdict.AnomalyKind;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Thrown;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.Guarantee;
-import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,7 +107,7 @@ public final class Claims {
     /** Few counterexamples are kept. If those show only loss, a store's promises could excuse the run. */
     private static boolean mayHideInventedValues(CheckResult own) {
         return own.verdict() != null
-                && own.anomalies().stream().limit(MOST_VIOLATIONS).allMatch(one -> Promises.mayExcuse(one.name()));
+                && own.anomalies().stream().limit(MOST_VIOLATIONS).allMatch(AnomalyKind::mayFollowLoss);
     }
 
     private boolean isDecidedByWorkload(Guarantee claim) {

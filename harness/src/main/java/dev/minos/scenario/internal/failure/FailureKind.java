@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.verdict.AnomalyKind;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +58,6 @@ public record FailureKind(
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
-    private static final Set<String> INVENTED_VALUES = Set.of("unwritten-value", "future-read");
-    private static final Pattern CYCLE = Pattern.compile("(G0|G1c|G2|G-|lost-update).*");
 
     /** Whether clients saw it: an anomaly, or lost writes. */
     public boolean isWrongData() {
@@ -161,10 +159,11 @@ public record FailureKind(
                     "staleness bound violated in " + mode + " reads",
                     mode);
         }
-        if (INVENTED_VALUES.contains(anomaly)) {
+        String family = AnomalyKind.family(anomaly);
+        if (AnomalyKind.of(anomaly) == AnomalyKind.INVENTED) {
             return new FailureKind(
                     Category.ANOMALY,
-                    mode + "/invented-value",
+                    mode + "/" + family,
                     mode + " reads return a value that had not been written, or whose write had failed",
                     mode);
         }
@@ -172,7 +171,6 @@ public record FailureKind(
             return new FailureKind(
                     Category.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
         }
-        String family = CYCLE.matcher(anomaly).matches() ? "dependency-cycle" : anomaly;
         return new FailureKind(
                 Category.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);
     }

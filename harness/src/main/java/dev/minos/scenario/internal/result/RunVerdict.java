@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Check;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
@@ -56,6 +57,15 @@ public record RunVerdict(
                         modes.stream().flatMap(mode -> Checks.of(mode).stream()),
                         recorded.observations().checks().stream())
                 .toList();
+    }
+
+    public boolean has(Clause.Kind kind) {
+        return recorded.observations().reasons().stream().anyMatch(reason -> reason.kind() == kind);
+    }
+
+    /** Whether the run is inconclusive, but might have been decided on an idle machine. */
+    public boolean isUnknownFromOverload() {
+        return cause == Cause.INCONCLUSIVE && has(Clause.Kind.OVERLOADED);
     }
 
     public long lostWrites() {

@@ -29,7 +29,7 @@ public record LivenessViolation(Clause reason, long fromNanos, long toNanos) {
                 failures.add(late.reason);
             }
         }
-        return Observations.of(failures, excused);
+        return Observations.of(failures, excused).and(excused.isEmpty() ? Observations.NONE : MachineLoad.OVERLOADED);
     }
 
     private String excuse(MachineLoad machine) {

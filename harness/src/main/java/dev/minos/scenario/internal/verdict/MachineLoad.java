@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Observations;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Simulated;
@@ -9,6 +11,7 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -23,6 +26,14 @@ public final class MachineLoad implements AutoCloseable {
      * machine, the same with other programs of that size ten times.
      */
     static final double TOO_BUSY = 5;
+
+    static final Observations OVERLOADED = new Observations(
+            List.of(),
+            List.of(),
+            List.of(),
+            false,
+            "",
+            List.of(Clause.Kind.OVERLOADED.saying("this machine was overloaded")));
 
     private static final int WORK_MILLIS = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -87,6 +98,11 @@ public final class MachineLoad implements AutoCloseable {
         if (samples.size() > MOST_SAMPLES) {
             samples.remove();
         }
+    }
+
+    /** Records an overload between two moments of the run. That alone changes no verdict. */
+    public Observations during(long fromNanos, long toNanos) {
+        return slowdown(fromNanos, toNanos) >= TOO_BUSY ? OVERLOADED : Observations.NONE;
     }
 
     /** How many times as long as on a free machine everything took between two moments of the run; 1 if nobody looked. */

@@ -28,7 +28,9 @@ record Stalls(List<Clause> failures, List<Clause> excused, List<String> outages,
         String named = outages.stream().map(outage -> "Outage: " + outage + ".").collect(Collectors.joining(" "));
         long further = outageCount - outages.size();
         String remark = named + (further > 0 ? " Further outages: " + further + "." : "");
-        return Observations.of(failures, excused).and(new Observations(List.of(), List.of(), List.of(), false, remark));
+        return Observations.of(failures, excused)
+                .and(excused.isEmpty() ? Observations.NONE : MachineLoad.OVERLOADED)
+                .and(new Observations(List.of(), List.of(), List.of(), false, remark));
     }
 
     private static <T> List<T> first(List<T> some, List<T> more) {

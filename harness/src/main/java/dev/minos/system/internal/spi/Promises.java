@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +26,6 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives, b
             .toList();
 
     private static final String TOLERATES = "tolerates-";
-    /** The anomalies, and their families in a search, in which something that was written is missing or old. */
-    private static final Pattern OF_LOSS = Pattern.compile(
-            ".*\\b(lost|stale|missed|order).*|resurrected-value|false-cas-mismatch|nonlinearizable|dependency-cycle|G[2-].*");
 
     /** What may cost acknowledged writes. */
     public enum Hazard {
@@ -78,11 +74,6 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives, b
         return demands.contains(MAJORITY)
                 ? new Promises(true, tolerates == 0 ? A_MINORITY : tolerates, survives, true)
                 : new Promises(failsOver, tolerates, survives);
-    }
-
-    /** Whether lost writes can cause the anomaly of this name, or the failure of this key. They cannot invent or corrupt data. */
-    public static boolean mayExcuse(String anomaly) {
-        return OF_LOSS.matcher(anomaly.substring(anomaly.indexOf('/') + 1)).matches();
     }
 
     /** What {@link #of} reads back. */

@@ -2,11 +2,12 @@ package dev.minos.scenario.internal.result;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.system.internal.spi.Promises;
+import dev.minos.scenario.internal.verdict.AnomalyKind;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,19 +36,20 @@ final class InventedValueTest {
                 .get(0);
 
         assertEquals(ModeResult.Word.VIOLATED, mode.verdict());
-        assertEquals(isExcusable, mode.anomalies().stream().allMatch(one -> Promises.mayExcuse(one.name())));
+        assertEquals(isExcusable, mode.anomalies().stream().allMatch(AnomalyKind::mayFollowLoss));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "consistent/order, true",
+        "wrong-count, true",
         "incompatible-order, true",
-        "lost-writes, true",
-        "consistent/staleness-bound, true",
+        "G0-realtime, true",
+        "G1a, false",
         "reordered-appends, false",
-        "consistent/invented-value, false"
+        "unwritten-value, false",
+        "lost-in-a-workload-of-a-user, false"
     })
     void noPromiseExcusesCorruptData(String anomaly, boolean isExcusable) {
-        assertEquals(isExcusable, Promises.mayExcuse(anomaly));
+        assertEquals(isExcusable, AnomalyKind.mayFollowLoss(Anomaly.of(anomaly, "It happened.")));
     }
 }

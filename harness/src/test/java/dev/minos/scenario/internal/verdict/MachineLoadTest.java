@@ -1,10 +1,13 @@
 package dev.minos.scenario.internal.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Observations;
+import dev.minos.scenario.internal.result.RunRecord;
+import dev.minos.scenario.internal.result.Verdicts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,12 +45,31 @@ final class MachineLoadTest {
     }
 
     @Test
+    void tooLittleTrafficIsDueToOverloadOnlyOnABusyMachine() {
+        try (MachineLoad machine = new MachineLoad(() -> 0)) {
+            machine.add(100, 1);
+            machine.add(200, 12);
+            Observations few = Observations.of(List.of(), List.of(Clause.Kind.TOO_FEW_READS.saying("only 2 reads")));
+            assertFalse(isUnknownFromOverload(few.and(machine.during(0, 100))));
+            assertTrue(isUnknownFromOverload(few.and(machine.during(100, 200))));
+        }
+    }
+
+    private static boolean isUnknownFromOverload(Observations seen) {
+        return Verdicts.of(List.of(), RunRecord.NONE.with(seen)).isUnknownFromOverload();
+    }
+
+    @Test
     void onABusyMachineItIsUnknown() {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
             machine.add(150, 12);
             Observations found = LivenessViolation.observations(List.of(LATE), machine);
             assertEquals(List.of(), found.storeFailures());
             assertTrue(found.untested().get(0).endsWith("12 times slower than when idle"), found::toString);
+            assertTrue(isUnknownFromOverload(found));
+            assertTrue(
+                    isUnknownFromOverload(new Stalls(List.of(), found.untestedReasons(), List.of(), 0).observations()));
+            assertFalse(isUnknownFromOverload(found.and(Observations.of(List.of(LATE.reason()), List.of()))));
         }
     }
 }
