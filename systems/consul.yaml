@@ -2,6 +2,7 @@
 #   ./minos run --system consul isolated-leader
 # Tested with Consul 1.7.3; docs/findings/README.md lists the findings.
 name: consul
+max-value: 512KiB
 description: Consul's key-value store in its three consistency modes.
 # Raft commits a write once a majority has it on disk.
 promises: {serves: majority, survives: [failover, crash, power-failure]}

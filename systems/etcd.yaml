@@ -3,6 +3,7 @@
 #   ./minos run --system etcd every-workload
 # Its nodes advertise their addresses to each other, so links are cut in network namespaces.
 name: etcd
+max-value: 1MiB
 description: etcd; consistent reads are its linearizable ranges, stale reads its serializable ones.
 # Raft commits a write once a majority has it on disk.
 promises: {serves: majority, survives: [failover, crash, power-failure]}

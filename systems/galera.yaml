@@ -2,6 +2,7 @@
 # Tested with MariaDB 10.11 and Galera 26.4 from Debian (apt install mariadb-server galera-4 rsync).
 #   ./minos run --system galera halves
 name: galera
+max-value: 15MiB
 description: MariaDB Galera Cluster, in which every node takes writes; reads wait for the cluster's earlier commits, or do not.
 # Its quorum is a majority of the last primary component, not of all nodes, so after earlier faults the loss of one node can
 # stop it (manual, "Crash Recovery"). InnoDB syncs each commit.

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with MariaDB 10.11 from Debian (apt install mariadb-server). innodb_snapshot_isolation needs 10.6.18 or 10.11.8.
 name: mariadb
+max-value: 15MiB
 description: One MariaDB server with InnoDB, with its isolation levels side by side.
 # InnoDB syncs each commit (innodb_flush_log_at_trx_commit, 1 by default).
 promises: {serves: leader, survives: [crash, power-failure]}

@@ -4,6 +4,7 @@
 #   ./minos run --system mongodb list-append
 # Members replicate on their client port, so links are cut in network namespaces.
 name: mongodb
+max-value: 15MiB
 description: A MongoDB replica set; four read concerns, transactions, and writes with w=majority and w=1 side by side.
 # w=majority waits for the journals of a majority (writeConcernMajorityJournalDefault, on by default).
 promises: {serves: majority, survives: [failover, crash, power-failure]}

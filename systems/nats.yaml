@@ -2,6 +2,7 @@
 # Tested with NATS 2.9.10 from Debian (apt install nats-server). The client below needs only Python 3.
 #   ./minos run --system nats isolated-leader log
 name: nats
+max-value: 1000KiB
 description: A NATS JetStream stream with three replicas, as a key-value bucket and as logs; reads go to the stream's leader or to any replica.
 # The stream needs two of its three replicas, however many servers there are. JetStream syncs only every two minutes
 # (manual, "Syncing data to disk").

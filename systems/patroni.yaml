@@ -3,6 +3,7 @@
 # Replication is asynchronous, as by default, so a failover loses acknowledged writes:
 #   ./minos run --system patroni isolated-leader
 name: patroni
+max-value: 1000MiB
 description: PostgreSQL under Patroni, which holds the primary's lease in etcd; reads go to the primary or to the client's own node.
 # The lease needs a majority of etcd. Only in synchronous mode does a commit survive a failover (manual, "Replication modes").
 promises: {serves: majority, survives: [crash, power-failure]}

@@ -3,6 +3,7 @@
 #   ./minos run --system postgres-replica healthy
 #   ./minos run --system postgres-replica isolation
 name: postgres-replica
+max-value: 1000MiB
 description: PostgreSQL with one asynchronous streaming replica; reads and read-only transactions go to the primary or to the client's own node.
 # A commit waits until the primary's log is synced, and not for the replica.
 promises: {serves: leader, survives: [crash, power-failure]}

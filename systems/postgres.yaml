@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=system.schema.json
 # Tested with PostgreSQL 15 from Debian (apt install postgresql) and 12.3 from conda-forge. The first on PATH is used.
 name: postgres
+max-value: 1000MiB
 description: One PostgreSQL server, with its three isolation levels side by side.
 # A commit waits until its log is synced (fsync and synchronous_commit, on by default).
 promises: {serves: leader, survives: [crash, power-failure]}

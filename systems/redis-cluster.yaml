@@ -2,6 +2,7 @@
 # Tested with Redis 7.0 from Debian (apt install redis-server). A failover loses acknowledged writes:
 #   ./minos search --system redis-cluster --hold-to failover
 name: redis-cluster
+max-value: 512MiB
 description: Redis Cluster with three shards of two nodes; reads go to the key's primary, or to the client's own node if it has the key.
 # It needs a majority of the primaries and a node of every shard. A primary syncs each write, but waits for no replica
 # (cluster specification, "Availability" and "Write safety").

@@ -2,6 +2,7 @@
 #   ./minos run --system redis-sentinel isolated-leader
 # Replicas and Sentinels announce their addresses, so links are cut in network namespaces.
 name: redis-sentinel
+max-value: 512MiB
 description: Redis with asynchronous replication and Sentinel; reads go to the primary or to the client's own node.
 # A failover needs a majority of the Sentinels. The primary syncs each write, but waits for no replica.
 promises: {serves: majority, survives: [crash, power-failure]}

@@ -1,6 +1,7 @@
 # One Redis server that syncs its append-only file before each response. For Valkey, change the program's name.
 #   ./minos run --system redis kill-all
 name: redis
+max-value: 512MiB
 description: A single Redis server with an append-only file; transactions are MULTI/EXEC.
 # Without Sentinel, nothing promotes the replicas that a Compose project may have.
 promises: {serves: leader, survives: [crash, power-failure]}

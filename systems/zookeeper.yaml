@@ -2,6 +2,7 @@
 #   ./minos run --system zookeeper paused-leader
 # Servers announce their election addresses, so links are cut in network namespaces.
 name: zookeeper
+max-value: 1000KiB
 description: ZooKeeper; reads are plain, after a sync, or after a write that a quorum acknowledges.
 # A quorum has synced a write before it is acknowledged (forceSync, on by default).
 promises: {serves: majority, survives: [failover, crash, power-failure]}

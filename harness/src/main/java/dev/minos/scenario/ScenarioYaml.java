@@ -43,7 +43,7 @@ public final class ScenarioYaml {
             lines.add("seed: " + scenario.seed());
         }
         lines.add("workload:");
-        if (!scenario.workload().kind().equals(RegisterWorkload.KIND)) {
+        if (!scenario.workload().kind().word().equals(RegisterWorkload.KIND.word())) {
             lines.add("  kind: " + scenario.workload().kind().word());
         }
         new TreeMap<>(scenario.workload().kind().settings())

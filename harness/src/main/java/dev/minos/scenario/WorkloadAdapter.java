@@ -9,15 +9,20 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Presents a definition as a {@link WorkloadKind}. It is in this package so that definitions need no public getters. */
-record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition) implements WorkloadKind {
+record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition, ValueSize valueSize)
+        implements WorkloadKind {
     private static final String MODAL = "MODE-";
 
     WorkloadAdapter {
@@ -114,12 +119,24 @@ record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition)
 
     @Override
     public Map<String, String> settings() {
-        return Map.copyOf(definition.settings);
+        Map<String, String> all = new HashMap<>(definition.settings);
+        if (valueSize.pads()) {
+            all.put(ValueSize.KEY, valueSize.text());
+        }
+        return Map.copyOf(all);
+    }
+
+    @Override
+    public List<String> settingKeys() {
+        Set<String> keys = new TreeSet<>(definition.settings.keySet());
+        keys.addAll(definition.optionalSettings);
+        return List.copyOf(keys);
     }
 
     @Override
     public WorkloadKind with(YamlMap workload) {
-        return new WorkloadAdapter(provider, provider.define(workload));
+        return new WorkloadAdapter(
+                provider, provider.define(workload), definition.isPadded ? ValueSize.read(workload) : ValueSize.NONE);
     }
 
     @Override
@@ -231,6 +248,6 @@ record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition)
 
     @Override
     public String toString() {
-        return word() + definition.settings;
+        return word() + new TreeMap<>(settings());
     }
 }

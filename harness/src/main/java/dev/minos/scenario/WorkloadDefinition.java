@@ -6,8 +6,10 @@ import dev.minos.fault.Durations;
 import dev.minos.history.History;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
+import dev.minos.system.internal.spi.ValueSize;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ public final class WorkloadDefinition {
     final String name;
     final String description;
     final Map<String, String> settings = new LinkedHashMap<>();
+    final Set<String> optionalSettings = new HashSet<>();
     final Map<String, Check> guarantees = new LinkedHashMap<>();
     List<String> writes = List.of();
     List<String> others = List.of();
@@ -51,6 +54,7 @@ public final class WorkloadDefinition {
     boolean isLinearizable;
     boolean isOfRegisters;
     boolean takesFreshKeys;
+    boolean isPadded;
 
     @Nullable
     Function<WorkloadRun, WorkloadClients> clients;
@@ -135,6 +139,12 @@ public final class WorkloadDefinition {
         return this;
     }
 
+    /** Lets scenarios give {@code value-size}. Minos then pads the values of standard requests, unseen by the clients. */
+    public WorkloadDefinition paddedValues() {
+        isPadded = true;
+        return optionalSetting(ValueSize.KEY, null);
+    }
+
     /** Adds a result beside those of the read modes, such as {@code fencing}. Its claim follows its name. */
     public WorkloadDefinition guarantee(String name, String claim, Checker checker) {
         guarantees.put(name, new Check(claim, checker));
@@ -166,6 +176,12 @@ public final class WorkloadDefinition {
         }
         settings.put(key, value instanceof Duration duration ? Durations.text(duration) : value.toString());
         return this;
+    }
+
+    /** A {@link #setting} without a default. Its value is null if the scenario does not give it. */
+    public WorkloadDefinition optionalSetting(String key, @Nullable Object value) {
+        optionalSettings.add(key);
+        return value == null ? this : setting(key, value);
     }
 
     /** The consistency levels that a scenario's {@code expect} may name; see {@link CheckContext#level}. */

@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public interface WorkloadKind {
      * @throws IllegalArgumentException if the definition lacks a generator, clients or a checker
      */
     static WorkloadKind of(WorkloadProvider provider) {
-        return new WorkloadAdapter(provider, provider.define(YamlMap.parse("settings", "{}")));
+        return new WorkloadAdapter(provider, provider.define(YamlMap.parse("settings", "{}")), ValueSize.NONE);
     }
 
     /** Every usable workload on the class path with its default settings, the built-in ones first. */
@@ -131,6 +132,11 @@ public interface WorkloadKind {
     /** The keys that a scenario file may give. Default: those of {@link #settings}. */
     default List<String> settingKeys() {
         return List.copyOf(new TreeSet<>(settings().keySet()));
+    }
+
+    /** The size to which Minos pads its values. */
+    default ValueSize valueSize() {
+        return ValueSize.NONE;
     }
 
     /** This workload with the settings of a scenario file. Reject a bad value by throwing {@link YamlMap#mistake}. */

@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * A client may retry a transaction only after a definite failure.
  *
  * @param mode the system's {@link ReadMode} that it runs in, such as an isolation level
+ * @param valueSize how Minos' own clients pad the numbers that they store; other clients may ignore it
  */
-public record Transaction(List<Step> steps, String mode) implements Request.MultiKey {
+public record Transaction(List<Step> steps, String mode, ValueSize valueSize) implements Request.MultiKey {
     /** The operation's name in a history and in a scenario's mix. */
     public static final String F = "txn";
 
@@ -73,6 +75,10 @@ public record Transaction(List<Step> steps, String mode) implements Request.Mult
             throw new IllegalArgumentException("a transaction needs at least one step");
         }
         steps = List.copyOf(steps);
+    }
+
+    public Transaction(List<Step> steps, String mode) {
+        this(steps, mode, ValueSize.NONE);
     }
 
     @Override

@@ -86,13 +86,13 @@ final class GeneratorTest {
     }
 
     /** Draws each operation from the group's mix, as the harness does. */
-    private record DrawingGenerator(Generator generator, ClientGroup group, SplittableRandom random) {
+    private record DrawingGenerator(Generator generator, int keys, ClientGroup group, SplittableRandom random) {
         DrawingGenerator(int client, int keys, ClientGroup group, SplittableRandom random) {
-            this(new Generator(client, keys, random), group, random);
+            this(new Generator(client), keys, group, random);
         }
 
         Request next() {
-            return generator.next(group.draw(random));
+            return generator.next(group.draw(random), "k" + random.nextInt(keys));
         }
 
         void learn(Request request, Reply reply) {

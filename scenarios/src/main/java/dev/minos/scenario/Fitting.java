@@ -12,11 +12,14 @@ import dev.minos.scenario.internal.fit.FaultOmission;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.fit.Leaderless;
 import dev.minos.scenario.internal.fit.ModeMapping;
+import dev.minos.scenario.internal.reuse.Data;
+import dev.minos.scenario.internal.reuse.ValueLimits;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -202,6 +205,12 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
             draft.expectations = expectations;
             draft.nodeOptions = nodeOptions;
         });
+        ValueSize size = workload.kind().valueSize();
+        int limit = ValueLimits.stated(capabilities, workload);
+        if (size.most() > limit) {
+            leftOut.add("padding beyond " + limit + " bytes (the system's limit for this workload)");
+            fitted = Data.withValueSize(fitted, size.least(), limit);
+        }
         return new Fitted(fitted, List.copyOf(leftOut));
     }
 

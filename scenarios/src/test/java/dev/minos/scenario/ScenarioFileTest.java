@@ -378,7 +378,7 @@ final class ScenarioFileTest {
                 "kind: set           | ad: 1    | default: any | f.yaml:10: There is no operation 'ad' in the workload"
                         + " 'set'. Did you mean 'add'?",
                 "'kind: set\n  ttl: 1s' | add: 1 | default: any | f.yaml:6: Unknown key 'ttl'. Known: kind, keys, timeout,"
-                        + " clients.",
+                        + " clients, value-size.",
                 "'kind: pages\n  limit: 2000' | write: 1 | default: any | f.yaml:6: 'limit' is 2000, but a range scan returns at most"
                         + " 1000 keys.",
                 "'kind: lock\n  ttl: 0s' | hold: 1 | default: any | f.yaml:6: 'ttl' must be at least 1ms.",

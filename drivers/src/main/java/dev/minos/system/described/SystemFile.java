@@ -51,6 +51,7 @@ public final class SystemFile {
                     "capabilities",
                     "failover",
                     PromiseReader.KEY,
+                    CapabilityReader.MAX_VALUE,
                     Capability.SHARDED.name(),
                     "log",
                     WriteModeReader.KEY),

@@ -89,7 +89,8 @@ final class DeclarationsTest {
                         Capability.LEADER,
                         Capability.RANGE,
                         Capability.TRANSACTIONS,
-                        Capability.SNAPSHOT_LOG),
+                        Capability.SNAPSHOT_LOG,
+                        new Capability("max-value-524288")),
                 consul.capabilities());
     }
 

@@ -167,7 +167,7 @@ final class TestbedProperties {
                 : checks.stream().anyMatch(check -> check.status() == Check.Status.FAILED);
     }
 
-    private static RunResult run(Scenario scenario, SystemUnderTest store, long seed) throws Exception {
+    static RunResult run(Scenario scenario, SystemUnderTest store, long seed) throws Exception {
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (same, home) -> store, silent);
         Path directory = Files.createTempDirectory("testbed");

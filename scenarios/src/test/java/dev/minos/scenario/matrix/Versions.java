@@ -5,6 +5,8 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.StoredNumbers;
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,13 +107,16 @@ final class Versions {
         for (Transaction.Step step : transaction.steps()) {
             Object value = writes.containsKey(step.key()) ? writes.get(step.key()) : value(view.apply(step.key()));
             results.add(step.isRead() ? value : null);
+            ValueSize size = transaction.valueSize();
+            Object old = value instanceof String text ? StoredNumbers.number(size.plain(text)) : value;
             long number =
-                    step.value() + (step.kind() == Transaction.Kind.ADD && value instanceof Long before ? before : 0);
+                    step.value() + (step.kind() == Transaction.Kind.ADD && old instanceof Long before ? before : 0);
             if (number < 0) {
                 return Reply.mismatch(null, -1, null);
             }
             if (!step.isRead()) {
-                writes.put(step.key(), step.kind() == Transaction.Kind.APPEND ? appended(value, number) : number);
+                Object stored = size.pads() ? size.padded(step.key(), number) : number;
+                writes.put(step.key(), step.kind() == Transaction.Kind.APPEND ? appended(value, stored) : stored);
             }
         }
         writes.forEach(this::put);
@@ -126,7 +131,7 @@ final class Versions {
         return value instanceof List<?> list ? list : List.of();
     }
 
-    static List<?> appended(@Nullable Object list, long element) {
+    static List<?> appended(@Nullable Object list, Object element) {
         return Stream.concat(list(list).stream(), Stream.of(element)).toList();
     }
 }

@@ -55,7 +55,12 @@ public record Bodies(Notation notation) {
         ObjectNode body = Json.body(Transaction.F);
         ArrayNode steps = body.putArray("txn");
         for (Transaction.Step step : transaction.steps()) {
-            steps.addArray().add(nameOf(step)).add(notation.key(step.key())).add(step.isRead() ? null : step.value());
+            ArrayNode sent = steps.addArray().add(nameOf(step)).add(notation.key(step.key()));
+            if (transaction.valueSize().pads() && !step.isRead() && step.kind() != Transaction.Kind.ADD) {
+                sent.add(transaction.valueSize().padded(step.key(), step.value()));
+            } else {
+                sent.add(step.isRead() ? null : step.value());
+            }
         }
         return body;
     }

@@ -5,6 +5,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.system.internal.spi.WriteModes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class ChangedKeys {
         }
     }
 
-    SystemClient following(SystemClient client) {
+    SystemClient following(SystemClient client, ValueSize size) {
         return new SystemClient() {
             @Override
             public Reply execute(Request request) {
@@ -61,7 +62,7 @@ final class ChangedKeys {
                     outcome = reply.outcome();
                     return reply;
                 } finally {
-                    Request plain = request instanceof Request.Once once ? once.write() : request;
+                    Request plain = unpadded(request instanceof Request.Once once ? once.write() : request, size);
                     noteValue(plain);
                     if (request.changes() && outcome != Outcome.FAIL) {
                         note(plain, outcome == Outcome.OK);
@@ -76,11 +77,19 @@ final class ChangedKeys {
         };
     }
 
+    /** A compare-and-set becomes the write of its value. */
+    private static Request unpadded(Request request, ValueSize size) {
+        if (request instanceof Request.Cas cas) {
+            return new Request.Write(cas.key(), size.plain(cas.value()));
+        }
+        return request instanceof Request.Write write
+                ? new Request.Write(write.key(), size.plain(write.value()))
+                : request;
+    }
+
     private synchronized void noteValue(Request request) {
         if (request instanceof Request.Write write) {
             key(write.key()).written.add(write.value());
-        } else if (request instanceof Request.Cas cas) {
-            key(cas.key()).written.add(cas.value());
         }
     }
 
@@ -96,8 +105,6 @@ final class ChangedKeys {
         Key key = key(request.key());
         if (request instanceof Request.Write write) {
             note(key, write.value(), isAcknowledged);
-        } else if (request instanceof Request.Cas cas) {
-            note(key, cas.value(), isAcknowledged);
         } else if (request instanceof Request.Delete) {
             note(key, null, isAcknowledged);
         } else {

@@ -102,7 +102,9 @@ public final class ClusterLease extends ForwardingSystem {
     @Override
     public SystemClient client(String node, Duration timeout) {
         SystemClient client = keys.of(super.client(node, timeout));
-        return settled == null ? client : changed.following(client);
+        return settled == null
+                ? client
+                : changed.following(client, scenario.workload().kind().valueSize());
     }
 
     @Override

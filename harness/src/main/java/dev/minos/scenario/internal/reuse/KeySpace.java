@@ -127,7 +127,7 @@ record KeySpace(int number, boolean isNumeric) {
             List<Transaction.Step> steps = transaction.steps().stream()
                     .map(step -> new Transaction.Step(step.kind(), names.apply(step.key()), step.value()))
                     .toList();
-            return new Transaction(steps, transaction.mode());
+            return new Transaction(steps, transaction.mode(), transaction.valueSize());
         }
         return null;
     }

@@ -13,6 +13,7 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.Transaction;
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -46,7 +47,8 @@ final class SettledKeys {
             String key,
             Request read,
             @Nullable Object value,
-            ChangedKeys.Key changes) {
+            ChangedKeys.Key changes,
+            ValueSize size) {
         boolean allows(@Nullable Object other) {
             return Objects.equals(value, other) || changes.pending.contains(other);
         }
@@ -77,7 +79,13 @@ final class SettledKeys {
         }
         List<Settled> unread = new ArrayList<>();
         for (ChangedKeys.Key key : changed.sample(PER_EPISODE, random)) {
-            unread.add(new Settled(episode.name(), key.name, keys.stored(read(key, mode)), null, key));
+            unread.add(new Settled(
+                    episode.name(),
+                    key.name,
+                    keys.stored(read(key, mode)),
+                    null,
+                    key,
+                    episode.workload().kind().valueSize()));
         }
         // These reads become the truth for later episodes, so this episode's check must see them.
         boolean isChecked = ReusePolicy.hasPlainRegisters(episode)
@@ -85,7 +93,7 @@ final class SettledKeys {
         Reader settling = new Reader(system, run, isChecked ? run.closingLog() : null);
         for (String node : system.members()) {
             settling.read(node, List.copyOf(unread), null, (key, reply) -> {
-                settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.changes));
+                settled.add(new Settled(key.episode, key.key, key.read, value(reply), key.changes, key.size));
                 return unread.remove(key);
             });
         }
@@ -208,8 +216,9 @@ final class SettledKeys {
             if (keys.isEmpty()) {
                 return;
             }
-            try (SystemClient client = system.client(node, run.workload().timeout())) {
+            try (SystemClient connection = system.client(node, run.workload().timeout())) {
                 for (Settled key : keys) {
+                    SystemClient client = PaddedValues.of(connection, key.size);
                     Request read = local == null ? key.read : new Request.Read(key.read.key(), local);
                     Reply reply = log == null || key.key.startsWith(ClientContext.PROBE_PREFIX)
                             ? run.otherReads().execute(read, node, client)

@@ -146,7 +146,7 @@ final class FinalChecks {
 
     /** New keys do not show that the old ones are locked, or their shard is down. This follows the reads, to hide no loss. */
     private void commitAgain(Clients clients) throws InterruptedException {
-        if (context.workload().kind().equals(RegisterWorkload.KIND) && !context.isDecided()) {
+        if (context.workload().kind().word().equals(RegisterWorkload.KIND.word()) && !context.isDecided()) {
             findings.late(Checks.FINAL_WRITES, context.require(new UsedKeys(context, history())::refusal));
         }
         for (OperationKind operation : context.workload().operations()) {

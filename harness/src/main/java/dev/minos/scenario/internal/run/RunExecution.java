@@ -25,6 +25,7 @@ import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.reuse.ClusterLease;
+import dev.minos.scenario.internal.reuse.PaddedValues;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
@@ -263,7 +264,7 @@ public final class RunExecution {
         try (Recorder others = Recorder.create(file, run.clock(), Recorder.Memory.FORGET, event -> {})) {
             ClientContext shift = new ClientContext(
                     scenario.workload(),
-                    system,
+                    PaddedValues.of(system, scenario),
                     recorder,
                     state,
                     scenario.needs(),

@@ -61,6 +61,7 @@ public final class CounterWorkload implements WorkloadProvider {
                 .clients(CounterWorkload::clients)
                 .state((history, workload) -> new CounterState(history))
                 .linearizable("reads see every add exactly once", CounterWorkload::check)
+                .paddedValues()
                 .freshKeys()
                 .needs(Capability.CAS);
     }

@@ -5,33 +5,27 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one client asks next. Belongs to one thread. The same seed and the same answers give the same requests;
+ * Decides what one client asks next. Belongs to one thread. The same operations and responses give the same requests;
  * no value is ever written twice in a run: it is the client's number and a counter, such as {@code 3-41}.
  */
 public final class Generator {
+    /** Retired keys would pile up in an endless run. */
+    private static final int MOST_SEEN = 100_000;
+
     private final int client;
-    private final int keys;
-    private final SplittableRandom random;
     /** What this client last saw under each key; a compare-and-set expects it. */
     private final Map<String, String> seen = new HashMap<>();
 
     private int written;
 
-    public Generator(int client, int keys, SplittableRandom random) {
+    public Generator(int client) {
         this.client = client;
-        this.keys = keys;
-        this.random = random;
     }
 
-    public Request next(OperationKind kind) {
-        return next(kind, "k" + random.nextInt(keys));
-    }
-
-    Request next(OperationKind kind, String key) {
+    public Request next(OperationKind kind, String key) {
         return switch (kind.verb()) {
             case READ -> new Request.Read(key, String.valueOf(kind.mode()));
             case WRITE -> new Request.Write(key, value());
@@ -69,6 +63,9 @@ public final class Generator {
     }
 
     private void see(String key, @Nullable String value) {
+        if (seen.size() == MOST_SEEN) {
+            seen.clear();
+        }
         if (value == null) {
             seen.remove(key);
         } else {

@@ -52,6 +52,7 @@ public final class LockWorkload implements WorkloadProvider {
                         "tokens increase, locks do not overlap, and writes with a stale token are rejected",
                         (history, context) -> FencingPromise.check(history))
                 .remark(FencingPromise::remark)
+                .paddedValues()
                 .freshKeys()
                 .needs(Capability.TTL, Capability.CAS)
                 .setting(TTL, ttl)

@@ -47,13 +47,14 @@ public final class PageWorkload implements WorkloadProvider {
                         PagePromise.PAGE,
                         "is an ordered snapshot, with no duplicate key and no key outside the requested range",
                         (history, context) -> PagePromise.checkShape(history))
+                .paddedValues()
                 .freshKeys()
                 .needs(Capability.RANGE)
                 .setting(LIMIT, limit);
     }
 
     private static WorkloadClients.Client client(WorkloadRun run, ClientSession session, int limit) {
-        Generator generator = new Generator(session.number(), run.workload().keys(), session.random());
+        Generator generator = new Generator(session.number());
         return operation -> {
             int key = session.random().nextInt(run.workload().keys());
             String mode = operation.mode();

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.workload;
 
 import dev.minos.history.History;
+import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadClients;
@@ -27,22 +28,28 @@ public final class RegisterWorkload implements WorkloadProvider {
     /** The workload of a scenario that names none. */
     public static final WorkloadKind KIND = WorkloadKind.of(new RegisterWorkload());
 
+    private static final String WRITES_PER_KEY = "writes-per-key";
+
     @Override
     public WorkloadDefinition define(YamlMap settings) {
+        Integer writesPerKey = settings.has(WRITES_PER_KEY) ? settings.number(WRITES_PER_KEY, 1) : null;
         return new WorkloadDefinition(
                         "registers",
                         "Reads, writes, deletes and compare-and-sets of single keys, checked for linearizability.")
                 .generator(List.of("write", "cas", RacingClient.OPERATION.name()), List.of("delete", "MODE-read"))
-                .clients(RegisterWorkload::clients)
+                .clients(run -> clients(run, writesPerKey == null ? Long.MAX_VALUE : writesPerKey))
+                .optionalSetting(WRITES_PER_KEY, writesPerKey)
                 .state(RegisterWorkload::state)
                 .registers()
+                .paddedValues()
                 .freshKeys();
     }
 
-    private static WorkloadClients clients(WorkloadRun run) {
+    private static WorkloadClients clients(WorkloadRun run, long writesPerKey) {
+        RegisterKeys keys = new RegisterKeys(run.workload().keys(), writesPerKey);
         String contested = "k" + run.workload().keys();
         AtomicReference<String> latest = new AtomicReference<>("");
-        return session -> client(run, session, new RacingClient(session, contested, latest));
+        return session -> client(run, session, keys, new RacingClient(session, contested, latest));
     }
 
     private static WorkloadState state(History history, Workload workload) {
@@ -57,8 +64,9 @@ public final class RegisterWorkload implements WorkloadProvider {
     }
 
     /** Sends each request once, to its own node. */
-    private static WorkloadClients.Client client(WorkloadRun run, ClientSession session, RacingClient racer) {
-        Generator generator = new Generator(session.number(), run.workload().keys(), session.random());
+    private static WorkloadClients.Client client(
+            WorkloadRun run, ClientSession session, RegisterKeys keys, RacingClient racer) {
+        Generator generator = new Generator(session.number());
         WriteOnceKeys writeOnce = new WriteOnceKeys(
                 run.checksForLostWrites() ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER,
                 session.number(),
@@ -67,8 +75,15 @@ public final class RegisterWorkload implements WorkloadProvider {
             if (operation.equals(RacingClient.OPERATION)) {
                 return racer.race(generator.value());
             }
-            Request request = writeOnce.divert(generator.next(operation));
+            int slot = session.random().nextInt(run.workload().keys());
+            String key = operation.mode() == null ? keys.toWrite(slot) : keys.toRead(slot, session.random());
+            Request request = writeOnce.divert(generator.next(operation, key));
             Reply reply = session.execute(request);
+            if (reply.outcome() == Outcome.OK
+                    && request.changes()
+                    && request.key().equals(key)) {
+                keys.written(slot);
+            }
             generator.learn(request, reply);
             return reply;
         };

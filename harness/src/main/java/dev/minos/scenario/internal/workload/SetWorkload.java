@@ -42,6 +42,7 @@ public final class SetWorkload implements WorkloadProvider {
                         "return exactly the elements that were added and not removed",
                         (history, context) ->
                                 CheckResult.of(SetPromise.judge(history, context.mode(), context.options())))
+                .paddedValues()
                 .freshKeys()
                 .needs(Capability.RANGE, Capability.DELETE)
                 .orNeeds(Capability.CAS);

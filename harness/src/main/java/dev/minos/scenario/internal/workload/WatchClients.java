@@ -41,7 +41,7 @@ final class WatchClients implements WorkloadClients {
     /** Writes and deletes what others watch, each change until the store has decided it. */
     private Client writer(ClientSession session) {
         Retries store = new Retries(run, session);
-        Generator generator = new Generator(session.number(), run.workload().keys(), session.random());
+        Generator generator = new Generator(session.number());
         return operation -> {
             String key = WatchWorkload.PREFIX
                     + session.random().nextInt(run.workload().keys());

@@ -44,6 +44,7 @@ public final class WatchWorkload implements WorkloadProvider {
                         "delivers every change exactly once and in order, and no change that did not happen",
                         (history, context) -> WatchPromise.check(history))
                 .untested(WatchWorkload::untested)
+                .paddedValues()
                 .freshKeys()
                 .needs(Capability.WATCH, Capability.RANGE)
                 .setting(MAX_SILENCE, maxSilence);

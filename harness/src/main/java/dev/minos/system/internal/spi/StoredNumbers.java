@@ -11,7 +11,7 @@ public final class StoredNumbers {
     private StoredNumbers() {}
 
     /** What an append adds to the text: the number and a space. */
-    public static String element(long number) {
+    public static String element(String number) {
         return number + " ";
     }
 

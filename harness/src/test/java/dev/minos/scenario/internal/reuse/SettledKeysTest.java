@@ -14,6 +14,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.system.internal.spi.WriteModes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class SettledKeysTest {
 
     private @Nullable String behind;
     private int episodes;
+    private ValueSize size = ValueSize.NONE;
 
     private final class Store extends InProcessSystem implements SystemClient {
         Store() {
@@ -67,7 +69,9 @@ final class SettledKeysTest {
         @Override
         public Reply execute(Request request) {
             if (request.changes()) {
-                return "late".equals(request.argument()) ? Reply.info("timeout", null) : Reply.ok(null, -1, null);
+                return size.padded("k0", "late").equals(request.argument())
+                        ? Reply.info("timeout", null)
+                        : Reply.ok(null, -1, null);
             }
             if ("corrupt".equals(data.get(request.key()))) {
                 return Reply.fail("bad checksum", null);
@@ -78,6 +82,19 @@ final class SettledKeysTest {
 
         @Override
         public void close() {}
+    }
+
+    @Test
+    void paddedValuesAreVerifiedByEpisodesWithoutPadding() throws Exception {
+        size = new ValueSize(500, 500);
+        String late = size.padded("k0", "late");
+        data.put("k0", size.padded("k0", "a"));
+        episode(new Request.Write("k0", "late"), WRITE);
+        size = ValueSize.NONE;
+        data.put("k0", late);
+        assertEquals(Rereads.NONE, episode());
+        data.put("k0", late.substring(0, 255));
+        assertTrue(episode().violations().get(0).contains("damaged value late: truncated to 255 of 500 bytes"));
     }
 
     @Test
@@ -166,12 +183,17 @@ final class SettledKeysTest {
         Store store = new Store();
         ChangedKeys changed = new ChangedKeys();
         for (Request request : requests) {
-            changed.following(store).execute(request);
+            PaddedValues.of(changed.following(store, size), size).execute(request);
         }
         try (Recorder recorder = Recorder.create(directory.resolve(episodes + ".jsonl"), System::nanoTime)) {
             ClientContext run = new ClientContext(
                     episode.workload(), store, recorder, new RunState(), Set.of(), Duration.ofSeconds(1));
-            return settled.check(store, run, episode, new KeySpace(episodes, false), changed);
+            return settled.check(
+                    store,
+                    run,
+                    Data.withValueSize(episode, size.least(), size.most()),
+                    new KeySpace(episodes, false),
+                    changed);
         }
     }
 }

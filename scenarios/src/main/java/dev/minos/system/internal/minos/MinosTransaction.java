@@ -109,7 +109,7 @@ final class MinosTransaction {
             gets.put(index, operations.size());
             operations.addObject().put("op", "get").put("key", step.key());
         } else if (step.kind() == Kind.APPEND) {
-            write("append", step.key(), step.value() + SEPARATOR);
+            write("append", step.key(), transaction.valueSize().padded(step.key(), step.value()) + SEPARATOR);
         } else if (step.kind() == Kind.WRITE) {
             put(step.key(), step.value());
         } else {
@@ -130,7 +130,8 @@ final class MinosTransaction {
 
     private @Nullable Reply add(Step step) {
         String value = values.get(step.key());
-        if (!(StoredNumbers.number(value == null ? "0" : value) instanceof Long before)) {
+        if (!(StoredNumbers.number(value == null ? "0" : transaction.valueSize().plain(value))
+                instanceof Long before)) {
             return Reply.fail("not a number", node);
         }
         if (before + step.value() < 0) {
@@ -141,8 +142,9 @@ final class MinosTransaction {
     }
 
     private void put(String key, long value) {
-        values.put(key, String.valueOf(value));
-        write("put", key, String.valueOf(value));
+        String text = transaction.valueSize().padded(key, value);
+        values.put(key, text);
+        write("put", key, text);
     }
 
     private void write(String op, String key, String value) {

@@ -4,6 +4,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.HashSet;
@@ -26,6 +27,8 @@ public final class CapabilityReader {
             Capability.TRANSACTIONS,
             Capability.MEMBERSHIP,
             Logs.CAPABILITY);
+
+    public static final String MAX_VALUE = "max-value";
 
     private static final String KEY = "capabilities";
 
@@ -52,6 +55,13 @@ public final class CapabilityReader {
             capabilities.add(Capability.SNAPSHOT_LOG);
         }
         capabilities.addAll(PromiseReader.read(file).restrictions());
+        if (file.has(MAX_VALUE)) {
+            int bytes = ValueSize.bytes(file.text(MAX_VALUE));
+            if (bytes == 0) {
+                throw file.mistake(MAX_VALUE, "'" + MAX_VALUE + "' must be a size, such as 255 or 512KiB.");
+            }
+            capabilities.add(new Capability(ValueSize.LIMIT + bytes));
+        }
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);
             for (int i = 0; i < names.size(); i++) {

@@ -68,7 +68,11 @@ final class HttpTransaction {
             return null;
         }
         List<String> parts = steps.stream()
-                .map(step -> part(partOf(step), step.key(), "value", Long.toString(step.value())))
+                .map(step -> part(
+                        partOf(step),
+                        step.key(),
+                        "value",
+                        transaction.valueSize().padded(step.key(), step.value())))
                 .toList();
         return send(transaction, parts, (body, reply) -> {
             List<Body> items = steps.stream().anyMatch(Step::isRead) ? items(body, steps.size()) : List.of();
@@ -173,7 +177,9 @@ final class HttpTransaction {
         String before = values.get(step.key());
         long number = step.value();
         if (step.kind() == Kind.ADD) {
-            if (!(StoredNumbers.number(before == null ? "0" : before) instanceof Long old)) {
+            if (!(StoredNumbers.number(
+                            before == null ? "0" : transaction.valueSize().plain(before))
+                    instanceof Long old)) {
                 return Reply.fail("not a number", node);
             }
             number += old;
@@ -181,7 +187,10 @@ final class HttpTransaction {
                 return Reply.mismatch(null, -1, node);
             }
         }
-        values.put(step.key(), (step.kind() == Kind.APPEND && before != null ? before + "," : "") + number);
+        values.put(
+                step.key(),
+                (step.kind() == Kind.APPEND && before != null ? before + "," : "")
+                        + transaction.valueSize().padded(step.key(), number));
         return null;
     }
 

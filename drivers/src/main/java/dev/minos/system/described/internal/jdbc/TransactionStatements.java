@@ -2,6 +2,7 @@ package dev.minos.system.described.internal.jdbc;
 
 import dev.minos.system.Transaction;
 import dev.minos.system.Transaction.Step;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -55,6 +56,7 @@ record TransactionStatements(
     List<@Nullable Object> run(Transaction transaction, String prefix, Connection connection, Attempt attempt)
             throws SQLException {
         List<@Nullable Object> results = new ArrayList<>();
+        ValueSize size = transaction.valueSize();
         for (Step step : transaction.steps()) {
             Pair pair = Objects.requireNonNull(pair(step));
             String key = prefix + step.key();
@@ -64,15 +66,17 @@ record TransactionStatements(
                 continue;
             }
             long value = step.kind() == Transaction.Kind.ADD
-                    ? sum(number(attempt.column(connection, pair.read, Map.of("key", key))), step.value())
+                    ? sum(number(attempt.column(connection, pair.read, Map.of("key", key))), step.value(), size)
                     : step.value();
-            attempt.write(connection, pair.change, Map.of("key", key, "value", value));
+            Object stored = size.pads() ? size.padded(step.key(), value) : value;
+            attempt.write(connection, pair.change, Map.of("key", key, "value", stored));
             results.add(null);
         }
         return results;
     }
 
-    private static long sum(@Nullable Object current, long amount) throws SQLException {
+    private static long sum(@Nullable Object stored, long amount, ValueSize size) throws SQLException {
+        Object current = stored instanceof String text ? element(size.plain(text)) : stored;
         if (current != null && !(current instanceof Long)) {
             throw new SQLException("cannot add to '" + current + "', which is not a number");
         }

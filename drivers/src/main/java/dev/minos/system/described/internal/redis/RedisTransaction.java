@@ -6,6 +6,7 @@ import dev.minos.system.Transaction.Kind;
 import dev.minos.system.Transaction.Step;
 import dev.minos.system.described.internal.redis.Conversation.Stop;
 import dev.minos.system.internal.spi.StoredNumbers;
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,11 +18,12 @@ record RedisTransaction(Conversation conversation, String prefix, String node) {
     /** @param after follow the EXEC of a transaction that writes */
     Reply run(Transaction transaction, List<Command> after) throws Stop {
         List<Step> steps = transaction.steps();
-        if (!sumsAreCovered(steps)) {
+        List<Command> commands = commands(steps, transaction.valueSize());
+        if (commands == null) {
             return Reply.mismatch(null, -1, node);
         }
         List<Command> block = new ArrayList<>(List.of(Command.of("MULTI")));
-        steps.forEach(step -> block.add(command(step)));
+        block.addAll(commands);
         block.add(Command.of("EXEC"));
         block.addAll(transaction.changes() ? after : List.of());
         List<@Nullable Object> responses;
@@ -41,43 +43,48 @@ record RedisTransaction(Conversation conversation, String prefix, String node) {
         return Reply.data(results, node);
     }
 
-    /** A block cannot abort, so the keys of additions are watched and their sums are checked beforehand. */
-    private boolean sumsAreCovered(List<Step> steps) throws Stop {
+    /** Null if a sum is negative. A block cannot abort, so the keys of additions are watched and read beforehand. */
+    private @Nullable List<Command> commands(List<Step> steps, ValueSize size) throws Stop {
+        List<Command> commands = new ArrayList<>();
         Map<String, Long> numbers = new HashMap<>();
         for (Step step : steps) {
+            Step sent = step;
             if (step.kind() == Kind.WRITE) {
                 numbers.put(step.key(), step.value());
             } else if (step.kind() == Kind.ADD) {
                 Long known = numbers.get(step.key());
-                long sum = (known != null ? known : watchedNumber(prefix + step.key())) + step.value();
+                long sum = (known != null ? known : watchedNumber(prefix + step.key(), size)) + step.value();
                 if (sum < 0) {
-                    return false;
+                    return null;
                 }
                 numbers.put(step.key(), sum);
+                // The server cannot add to a padded number.
+                sent = size.pads() ? Step.write(step.key(), sum) : step;
             }
+            commands.add(command(sent, size));
         }
-        return true;
+        return commands;
     }
 
-    private long watchedNumber(String key) throws Stop {
+    private long watchedNumber(String key, ValueSize size) throws Stop {
         conversation.send(Command.of("WATCH", key));
         String text = Operations.value(conversation.send(Command.of("GET", key)));
         if (text == null) {
             return 0;
         }
-        if (StoredNumbers.number(text) instanceof Long number) {
+        if (StoredNumbers.number(size.plain(text)) instanceof Long number) {
             return number;
         }
-        throw Conversation.unexpected(text, "a number");
+        throw Conversation.unexpected(size.plain(text), "a number");
     }
 
-    private Command command(Step step) {
+    private Command command(Step step, ValueSize size) {
         String key = prefix + step.key();
-        String number = Long.toString(step.value());
+        String number = size.padded(step.key(), step.value());
         return switch (step.kind()) {
             case READ, READ_LIST -> Command.of("GET", key);
             case WRITE -> Command.of("SET", key, number);
-            case APPEND -> Command.of("APPEND", key, StoredNumbers.element(step.value()));
+            case APPEND -> Command.of("APPEND", key, StoredNumbers.element(number));
             case ADD -> Command.of("INCRBY", key, number);
         };
     }

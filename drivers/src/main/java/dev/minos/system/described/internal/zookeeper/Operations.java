@@ -7,6 +7,7 @@ import dev.minos.system.described.internal.zookeeper.Calls.Result;
 import dev.minos.system.described.internal.zookeeper.Calls.Stop;
 import dev.minos.system.described.internal.zookeeper.ZooKeeperDriver.Barrier;
 import dev.minos.system.internal.spi.StoredNumbers;
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,7 @@ record Operations(Calls calls, Layout layout, String node) {
             String text = writes.getOrDefault(step.key(), snapshot.value(step.key()));
             results.add(step.isRead() ? StoredNumbers.result(step, text) : null);
             if (!step.isRead()) {
-                String next = applied(step, text);
+                String next = applied(step, text, transaction.valueSize());
                 if (next == null) {
                     return Reply.mismatch(null, -1, node);
                 }
@@ -152,16 +153,16 @@ record Operations(Calls calls, Layout layout, String node) {
     }
 
     /** The text of a key after a step that writes; null if the step aborts the transaction. */
-    private static @Nullable String applied(Transaction.Step step, @Nullable String text) {
+    private static @Nullable String applied(Transaction.Step step, @Nullable String text, ValueSize size) {
         if (step.kind() == Transaction.Kind.APPEND) {
-            return Objects.requireNonNullElse(text, "") + StoredNumbers.element(step.value());
+            return Objects.requireNonNullElse(text, "") + StoredNumbers.element(size.padded(step.key(), step.value()));
         }
         if (step.kind() == Transaction.Kind.WRITE) {
-            return Long.toString(step.value());
+            return size.padded(step.key(), step.value());
         }
-        return StoredNumbers.number(Objects.requireNonNullElse(text, "0")) instanceof Long old
+        return StoredNumbers.number(text == null ? "0" : size.plain(text)) instanceof Long old
                         && old + step.value() >= 0
-                ? Long.toString(old + step.value())
+                ? size.padded(step.key(), old + step.value())
                 : null;
     }
 

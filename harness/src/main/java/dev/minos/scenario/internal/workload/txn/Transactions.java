@@ -22,6 +22,7 @@ final class Transactions {
     static WorkloadDefinition workload(String name, String description) {
         return new WorkloadDefinition(name, description)
                 .generator(List.of("MODE-" + Transaction.F), List.of())
+                .paddedValues()
                 .freshKeys()
                 .needs(Capability.TRANSACTIONS);
     }

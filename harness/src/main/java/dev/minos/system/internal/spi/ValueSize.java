@@ -1,0 +1,104 @@
+package dev.minos.system.internal.spi;
+
+import dev.minos.yaml.YamlMap;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The range of sizes, in bytes, to which values are padded. A padded value is {@code Z}, its size, {@code Z}, the value,
+ * {@code Z}, and letters and digits that follow from those two. No part of it can pass for a whole value or a number.
+ */
+public record ValueSize(int least, int most) {
+    public static final String KEY = "value-size";
+
+    /** Values are stored as they are. */
+    public static final ValueSize NONE = new ValueSize(0, 0);
+
+    /** With a number of bytes, the capability of a system that states its largest value. */
+    public static final String LIMIT = "max-value-";
+
+    /** Begins the description that replaces a damaged value. */
+    public static final String DAMAGED = "damaged value ";
+
+    public static final int LARGEST = 8 << 20;
+
+    private static final int SHOWN = 20;
+    private static final String ALPHABET = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXY";
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,10}) ?(B|KiB|MiB|GiB|)");
+    private static final Pattern PADDED = Pattern.compile("Z(\\d{1,7})Z(.*)Z", Pattern.DOTALL);
+
+    /** Reads a size or a range; {@link #NONE} if the key is absent. */
+    public static ValueSize read(YamlMap yaml) {
+        if (!yaml.has(KEY)) {
+            return NONE;
+        }
+        String[] ends = yaml.text(KEY).split("\\.\\.", 2);
+        ValueSize size = new ValueSize(bytes(ends[0]), bytes(ends[ends.length - 1]));
+        if (size.least < 1 || size.least > size.most || size.most > LARGEST) {
+            throw yaml.mistake(
+                    KEY, "'" + KEY + "' must be a size from 1 to 8MiB, or an ascending range such as 100..64KiB.");
+        }
+        return size;
+    }
+
+    /** The bytes of a size such as {@code 100} or {@code 4KiB}; 0 if it is none. */
+    public static int bytes(String text) {
+        Matcher size = SIZE.matcher(text.strip());
+        return size.matches()
+                ? (int) Math.scalb(
+                        Double.parseDouble(size.group(1)), 10 * "BKMG".indexOf((size.group(2) + "B").charAt(0)))
+                : 0;
+    }
+
+    public boolean pads() {
+        return most > 0;
+    }
+
+    /** Sizes are log-uniform. A value of a key is always padded alike, so that a compare-and-set can expect it. */
+    public String padded(String key, Object value) {
+        if (!pads()) {
+            return value.toString();
+        }
+        double share = new SplittableRandom((key + " " + value).hashCode()).nextDouble();
+        return filled(value.toString(), (int) Math.round(least * StrictMath.pow((double) most / least, share)));
+    }
+
+    private static String filled(String value, int size) {
+        StringBuilder text = new StringBuilder(size).append("Z" + size + "Z" + value + "Z");
+        SplittableRandom random = new SplittableRandom(text.toString().hashCode());
+        while (text.length() < size) {
+            text.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
+        }
+        return text.toString();
+    }
+
+    /** The value without its padding; if it is damaged, a description, which checkers report as never written. */
+    public String plain(String stored) {
+        if (!pads()) {
+            return stored;
+        }
+        Matcher parts = PADDED.matcher(stored);
+        if (!parts.lookingAt()) {
+            return stored.length() <= SHOWN ? stored : damaged(stored, stored.length() + " unknown bytes");
+        }
+        String value = parts.group(2);
+        String whole = filled(value, Integer.parseInt(parts.group(1)));
+        if (whole.equals(stored)) {
+            return value;
+        }
+        int at = Arrays.mismatch(whole.toCharArray(), stored.toCharArray());
+        String how = at == stored.length() ? "truncated to " : "wrong after ";
+        return damaged(value, how + at + " of " + whole.length() + " bytes");
+    }
+
+    private static String damaged(String value, String how) {
+        return DAMAGED + value.substring(0, Math.min(SHOWN, value.length())).replaceAll("[^!-~]|_", "?") + ": " + how;
+    }
+
+    /** As {@link #read} takes it. */
+    public String text() {
+        return least == most ? String.valueOf(most) : least + ".." + most;
+    }
+}
