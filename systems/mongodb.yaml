@@ -23,6 +23,8 @@ command:
   - --oplogSize=128
   - --wiredTigerCacheSizeGB=0.25
   - --setParameter=diagnosticDataCollectionEnabled=false
+  # By default, a transaction whose client is gone keeps its locks for 60 s, longer than the final checks wait.
+  - --setParameter=transactionLifetimeLimitSeconds=10
   # The default delays every shutdown by 15 s.
   - --setParameter=shutdownTimeoutMillisForSignaledShutdown=500
   # With the defaults, a secondary waits for a primary that was cut off for about 14 s, and no write reaches a majority.

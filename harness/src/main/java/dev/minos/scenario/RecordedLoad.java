@@ -8,6 +8,7 @@ import dev.minos.history.Recorder;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class RecordedLoad {
         double rate;
         Duration recording;
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            ClientContext shift = new ClientContext(workload, system, recorder, state, Set.of(), Duration.ZERO);
+            ClientContext shift = new RunContext(workload, system, recorder, state, Set.of(), Duration.ZERO);
             try (Clients clients = Clients.start(shift, List.of(node), new SplittableRandom(seed))) {
                 Thread.sleep(times.warmUp().toMillis());
                 long before = state.operations();

@@ -48,6 +48,37 @@ public interface WorkloadState {
         return new Request.Write(key, "written");
     }
 
+    /**
+     * A write of each key that this operation tried to change, which shows whether the key takes writes again. Minos sends
+     * some of them after the final reads, and repeats those that fail. They are in the history only if the workload is
+     * {@linkplain WorkloadDefinition#registers of registers}; other workloads may store any value.
+     *
+     * @param number above a million, and new for each attempt; the keys must not depend on it
+     */
+    default List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        return List.of();
+    }
+
+    /** Further keys, whose writes all definitely failed. Some are read, so that the checker sees if one exists. */
+    default List<String> absentKeys() {
+        return List.of();
+    }
+
+    /** Further keys, whose writes are all indeterminate, oldest first. The replicas of a leader's log must agree on them. */
+    default List<String> indeterminateKeys() {
+        return List.of();
+    }
+
+    /** Whether the clients use no key outside this state. Otherwise Minos also compares the replicas by range scans. */
+    default boolean coversEveryKey() {
+        return false;
+    }
+
+    /** Whether the whole cluster must serve again. Otherwise any one node may return a key, and none is written again. */
+    default boolean isServedByEveryNode() {
+        return true;
+    }
+
     /** The values in the result of any successful operation that no client has tried to write. They fail the run. */
     List<?> unwritten(ClientSession.Invocation operation, @Nullable Object result);
 

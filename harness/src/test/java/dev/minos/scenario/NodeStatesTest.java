@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Recorder;
-import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Reply;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class NodeStatesTest {
             Workload workload = new Workload(RegisterWorkload.KIND, 1, Duration.ofSeconds(1), List.of(group));
             return String.join(
                     "",
-                    new ClientContext(workload, system, recorder, new RunState(), Set.of(), Duration.ZERO)
+                    new RunContext(workload, system, recorder, new RunState(), Set.of(), Duration.ZERO)
                             .compareReplicas());
         }
     }

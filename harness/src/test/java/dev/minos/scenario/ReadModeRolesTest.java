@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
@@ -88,7 +88,7 @@ final class ReadModeRolesTest {
         };
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
             WorkloadRun run =
-                    new ClientContext(SCENARIO.workload(), diverged, recorder, new RunState(), Set.of(), Duration.ZERO);
+                    new RunContext(SCENARIO.workload(), diverged, recorder, new RunState(), Set.of(), Duration.ZERO);
 
             List<String> wrong = run.readFromEveryNode(List.of("k0"), Reply::value);
 

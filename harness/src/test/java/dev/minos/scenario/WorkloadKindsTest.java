@@ -19,8 +19,9 @@ import dev.minos.history.Recorder;
 import dev.minos.scenario.FakeStore.Bug;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
-import dev.minos.scenario.internal.client.ReadBack;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.finals.ReadBack;
+import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.workload.LockWorkload;
 import dev.minos.scenario.internal.workload.SetWorkload;
@@ -163,7 +164,7 @@ final class WorkloadKindsTest {
         long origin = System.nanoTime();
         RunState state = new RunState();
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            ClientContext shift = new ClientContext(
+            ClientContext shift = new RunContext(
                     workload,
                     new FakeSystem(new FakeStore(bug, seed)),
                     recorder,
@@ -193,7 +194,7 @@ final class WorkloadKindsTest {
         ReadBack.Result read =
                 new ReadBack(context, state, ReadBack.Scope.EVERY_NODE, context.closingLog()).run(ReadBack.READING);
         assertEquals(LostWrites.NONE, read.lost());
-        wrong.addAll(context.failures(read));
+        read.late(context.settleWithin()).forEach(late -> wrong.add(late.sentence()));
         return wrong;
     }
 

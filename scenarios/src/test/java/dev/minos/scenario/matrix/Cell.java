@@ -3,7 +3,6 @@ package dev.minos.scenario.matrix;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +43,8 @@ record Cell(WorkloadKind kind, Guarantee claim, Misbehaviour misbehaviour, Exten
             case NONE -> isEverywhere ? null : "it is the same store";
             case CATCHES_UP -> keys == Extent.ONE ? "a replica that lags in one key shows no snapshot" : null;
             case STALLS -> isEverywhere ? null : "the other nodes or keys make progress";
-            case LOCKS_USED_KEYS ->
-                nodes == Extent.ALL
-                                && (is("registers")
-                                        || (isEverywhere && kind.needs().contains(Capability.TRANSACTIONS)))
-                        ? null
-                        : "only registers and transactions are written again; other keys need a longer run";
+            case LOCKS_USED_KEYS -> nodes == Extent.ALL ? null : "a node may leave a key to another";
+            case UNLOCKS_LATE -> nodes == Extent.ALL && keys == Extent.ONE ? null : "the clients need other keys";
             case ROLLS_BACK -> is("bank") && !kind.isRequiredBy(claim) ? "its level allows lost updates" : null;
             case INVENTS -> is("watch") ? "its clients do not read; WorkloadKindsTest has wrong events" : null;
             case GOES_BACK -> whyGoingBackIsUnseen();
@@ -105,6 +100,10 @@ record Cell(WorkloadKind kind, Guarantee claim, Misbehaviour misbehaviour, Exten
                                                 : "any")),
                         kind.promises().stream().map(name -> name + ": kept"))
                 .collect(Collectors.joining(", "));
+        // The one wrong key must not be retired before a client has read it.
+        boolean keepsKeys = is("list-append", "rw-register")
+                && keys == Extent.ONE
+                && (misbehaviour == Misbehaviour.INVENTS || misbehaviour == Misbehaviour.GOES_BACK);
         return ScenarioFile.parse("cell.yaml", """
                 name: cell
                 description: Ends after enough writes.
@@ -119,7 +118,7 @@ record Cell(WorkloadKind kind, Guarantee claim, Misbehaviour misbehaviour, Exten
                 """.formatted(
                         kind.word(),
                         groups,
-                        is("lock") ? ", ttl: 50ms" : "",
+                        is("lock") ? ", ttl: 50ms" : keepsKeys ? ", writes-per-key: 10000" : "",
                         misbehaviour == Misbehaviour.LOCKS_USED_KEYS ? "1s" : "60s",
                         misbehaviour == Misbehaviour.STALLS ? "100ms" : "10m",
                         expected));

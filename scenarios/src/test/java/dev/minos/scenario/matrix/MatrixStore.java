@@ -111,10 +111,12 @@ final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag
     }
 
     private Reply change(String node, Request request, boolean isHere) {
+        if (isHere && request.keys().stream().anyMatch(this::isLocked)) {
+            return changeLocked(node, request);
+        }
         boolean isHit = isHere && isHit(request.key());
         boolean refuses = switch (cell.misbehaviour()) {
             case NEVER_WRITES_AGAIN -> isQuiet;
-            case LOCKS_USED_KEYS -> !request.key().startsWith("final-");
             case STALLS -> !couldBeSeen() || System.nanoTime() - onsetNanos < STALL.toNanos();
             default -> false;
         };
@@ -143,6 +145,25 @@ final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag
             onsetNanos = System.nanoTime();
         }
         return luck == 13 ? Reply.info("timeout", null) : reply;
+    }
+
+    /** No element of a set is written twice, so its whole set is locked. */
+    private boolean isLocked(String key) {
+        return (cell.misbehaviour() == Misbehaviour.LOCKS_USED_KEYS || cell.misbehaviour() == Misbehaviour.UNLOCKS_LATE)
+                && !key.startsWith("final-")
+                && (isHit(key) || (cell.is("set") && key.regionMatches(0, victim, 0, 2)));
+    }
+
+    private Reply changeLocked(String node, Request request) {
+        if (cell.misbehaviour() == Misbehaviour.LOCKS_USED_KEYS || !isQuiet || !node.equals("n3")) {
+            refusals++;
+            return Reply.fail("locked", node);
+        }
+        if (++changes == 1) {
+            return request instanceof Transaction ? Reply.mismatch(null, -1, node) : Reply.fail("busy", node);
+        }
+        Reply reply = data.serve(request, data::latest);
+        return changes == 2 ? Reply.info("timeout", null) : reply;
     }
 
     private @Nullable Version view(String node, String mode, String key) {

@@ -7,6 +7,11 @@ enum Misbehaviour {
     DROPS_MESSAGES,
     /** Correct: in modes that may lag, the first final read of each key finds nothing. */
     CATCHES_UP,
+    /**
+     * Correct: a key is locked until the clients have stopped. Then only one node takes its writes, which first abort or
+     * fail, and then take effect without a response.
+     */
+    UNLOCKS_LATE,
     /** The keys are gone when the clients have stopped. */
     FORGETS,
     /** They have an early value again. */
@@ -15,7 +20,7 @@ enum Misbehaviour {
     EMPTIES_REPLICA,
     NEVER_READS_AGAIN,
     NEVER_WRITES_AGAIN,
-    /** From the middle of the run on, only the keys of the final writes can be changed. */
+    /** From the middle of the run on, the keys can be read but not changed. Those of the final writes can. */
     LOCKS_USED_KEYS,
     /** For a while no write succeeds, but reads do. */
     STALLS,
@@ -29,6 +34,6 @@ enum Misbehaviour {
     GOES_BACK;
 
     boolean isCorrect() {
-        return this == NONE || this == DROPS_MESSAGES || this == CATCHES_UP;
+        return this == NONE || this == DROPS_MESSAGES || this == CATCHES_UP || this == UNLOCKS_LATE;
     }
 }

@@ -164,7 +164,10 @@ final class TestbedProperties {
                 ? passed.containsAll(List.of("final-writes", "final-reads", "convergence", "liveness"))
                         && passed.contains("durability")
                                 == (!cell.is("bank") || cell.kind().isRequiredBy(cell.claim()))
-                : checks.stream().anyMatch(check -> check.status() == Check.Status.FAILED);
+                : checks.stream().anyMatch(check -> check.status() == Check.Status.FAILED)
+                        && (cell.misbehaviour() != Misbehaviour.LOCKS_USED_KEYS
+                                || result.observations().storeFailureReasons().stream()
+                                        .anyMatch(reason -> reason.kind() == Clause.Kind.NO_RECOVERY));
     }
 
     static RunResult run(Scenario scenario, SystemUnderTest store, long seed) throws Exception {

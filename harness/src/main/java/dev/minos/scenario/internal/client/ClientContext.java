@@ -1,14 +1,11 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.fault.Need;
+import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
-import dev.minos.scenario.WorkloadState;
-import dev.minos.scenario.internal.state.OpaqueState;
-import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
@@ -26,13 +23,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the clients of one run share, with the parts that only the harness uses. */
-public final class ClientContext implements WorkloadRun {
+/** What the clients of one run share, with the parts that only the harness uses. The final checks add their reads. */
+public abstract class ClientContext implements WorkloadRun {
     /** Of the keys with which the final checks test that writes are accepted. They are in no history. */
     public static final String PROBE_PREFIX = "final-";
 
@@ -45,9 +41,6 @@ public final class ClientContext implements WorkloadRun {
     private final int writeOnceInterval;
     private final ClientLog closingLog;
     private final OtherReads otherReads;
-    /** Workloads hand their failures back as sentences, so the meaning of each is kept here. */
-    private final Map<String, Clause.Kind> meanings = new ConcurrentHashMap<>();
-    /** Whether a {@linkplain #require required} check has run out of time. */
     private volatile boolean isOverdue;
 
     private final Set<String> earlyWriters = ConcurrentHashMap.newKeySet();
@@ -56,10 +49,9 @@ public final class ClientContext implements WorkloadRun {
     private final Map<String, Set<String>> earlyRefusals = new ConcurrentHashMap<>();
 
     private volatile long disturbedNanos = -1;
-    private volatile boolean hasReadEveryNode;
 
     /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
-    public ClientContext(
+    protected ClientContext(
             Workload workload,
             SystemUnderTest system,
             Recorder recorder,
@@ -80,27 +72,13 @@ public final class ClientContext implements WorkloadRun {
         this.closingLog = new ClientLog(recorder, state, workload.clients(), workload.clients() + 1);
     }
 
-    /** Clients that keep to the workload's keys. */
-    public ClientContext(
-            Workload workload,
-            SystemUnderTest system,
-            Recorder recorder,
-            RunState state,
-            Set<Need> needs,
-            Duration settleWithin) {
-        this(
-                workload,
-                system,
-                recorder,
-                state,
-                needs,
-                settleWithin,
-                WriteOnceKeys.NEVER,
-                new OtherReads(null, () -> 0));
-    }
-
     public Recorder recorder() {
         return recorder;
+    }
+
+    /** The operations so far; none in an endless run, which keeps no history in memory. */
+    public History history() {
+        return state.isEndless() ? History.builder().build() : recorder.snapshot();
     }
 
     public RunState state() {
@@ -145,7 +123,7 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** When a fault last began or ended; negative if none has. */
-    long disturbedNanos() {
+    public long disturbedNanos() {
         return disturbedNanos;
     }
 
@@ -163,12 +141,12 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** Whether a node refused a write before the first fault. */
-    boolean hasRefusedEarly() {
+    public boolean hasRefusedEarly() {
         return !earlyRefusals.getOrDefault(Workload.WRITE, Set.of()).isEmpty();
     }
 
     /** The nodes that accepted a write before the first fault. */
-    Set<String> earlyWriters() {
+    public Set<String> earlyWriters() {
         return earlyWriters;
     }
 
@@ -228,21 +206,9 @@ public final class ClientContext implements WorkloadRun {
         return isOverdue || (state.clientsShallStop() && hasFailed());
     }
 
-    /**
-     * Settles a check whose failure fails the run, and returns that failure. Later checks are then made only once, for
-     * the history. Their failures are not returned, since they did not have their time.
-     */
-    public List<String> require(Supplier<@Nullable String> check) throws InterruptedException {
-        return overdue(settle(check));
-    }
-
-    /** The failure of a check that has had its time, unless an earlier one has cut that time short. */
-    public List<String> overdue(@Nullable String found) {
-        if (found == null || isOverdue) {
-            return List.of();
-        }
+    /** A final check has missed its deadline, so later ones are made only once, for the history. */
+    public void stopWaiting() {
         isOverdue = true;
-        return List.of(found);
     }
 
     /** Whether the run has failed, whatever the final checks find. */
@@ -256,7 +222,7 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** Whether a node of a sharded store refuses a read as the healthy cluster did, which leaves the key to another. */
-    boolean isOfAnotherShard(String mode, Reply failure) {
+    public boolean isOfAnotherShard(String mode, Reply failure) {
         String kind = LeaderOnlyReads.kindOf(failure.error());
         return system.capabilities().contains(Capability.SHARDED)
                 && LeaderOnlyReads.isRejection(kind, mode, system.unexplained())
@@ -264,7 +230,7 @@ public final class ClientContext implements WorkloadRun {
     }
 
     /** See {@link LeaderOnlyReads#rejections}. */
-    boolean rejectsByDesign(String mode, Reply failure) {
+    public boolean rejectsByDesign(String mode, Reply failure) {
         return !system.capabilities().contains(Capability.MINOS_NODE)
                 && !state.isEndless()
                 && workload.role(mode) != ReadMode.Role.NODE_LOCAL
@@ -283,60 +249,5 @@ public final class ClientContext implements WorkloadRun {
                 .filter(mode -> workload.role(mode) == ReadMode.Role.NODE_LOCAL)
                 .distinct()
                 .toList();
-    }
-
-    public String replicasDiffer(String where) {
-        return meaning(
-                Clause.Kind.DIVERGED,
-                "the replicas still differ " + settleWithin.toSeconds() + " s after the last write: " + where);
-    }
-
-    @Override
-    public String notRecovered(String what) {
-        return meaning(Clause.Kind.NO_RECOVERY, WorkloadRun.super.notRecovered(what));
-    }
-
-    public String meaning(Clause.Kind kind, String sentence) {
-        meanings.put(sentence, kind);
-        return sentence;
-    }
-
-    /** What a failure of the final checks means. */
-    public Clause reason(String sentence) {
-        return meanings.getOrDefault(sentence, Clause.Kind.OTHER).saying(sentence);
-    }
-
-    @Override
-    public List<String> readFromEveryNode(List<String> keys, Function<Reply, @Nullable Object> result)
-            throws InterruptedException {
-        hasReadEveryNode = true;
-        return overdue(new ReadBack(this, OpaqueState.ofKeys(keys, result, ""), ReadBack.Scope.EVERY_NODE, closingLog));
-    }
-
-    /** Whether the workload's own final reads have asked every node. */
-    public boolean hasReadEveryNode() {
-        return hasReadEveryNode;
-    }
-
-    @Override
-    public List<String> compareReplicas() throws InterruptedException {
-        WorkloadState all = new OpaqueState(List.of("all keys"), (key, mode) -> RangeState.scan("", mode), "");
-        return system.capabilities().contains(Capability.RANGE)
-                        && !system.capabilities().contains(Capability.SHARDED)
-                ? overdue(new ReadBack(this, all, ReadBack.Scope.REPLICAS, closingLog))
-                : List.of();
-    }
-
-    private List<String> overdue(ReadBack reads) throws InterruptedException {
-        return failures(reads.run(ReadBack.READING));
-    }
-
-    /** What the nodes did not do in time. */
-    public List<String> failures(ReadBack.Result read) {
-        List<String> found = Stream.concat(
-                        Stream.ofNullable(read.refusal()).map(this::notRecovered),
-                        Stream.ofNullable(read.divergence()).map(this::replicasDiffer))
-                .toList();
-        return found.isEmpty() || overdue(found.get(0)).isEmpty() ? List.of() : found;
     }
 }

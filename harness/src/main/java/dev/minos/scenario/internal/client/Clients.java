@@ -131,7 +131,8 @@ public final class Clients implements AutoCloseable {
     }
 
     /** Has a new client at each node repeat an operation until the check passes, and returns its failure. */
-    public List<String> repeat(OperationKind operation, Supplier<@Nullable String> check) throws InterruptedException {
+    public @Nullable String repeat(OperationKind operation, Supplier<@Nullable String> check)
+            throws InterruptedException {
         ClientGroup group = new ClientGroup(1, 0, Map.of(operation, 1));
         List<WorkloadClients.Client> late = new ArrayList<>();
         try (closing) {
@@ -139,7 +140,7 @@ public final class Clients implements AutoCloseable {
                 late.add(Objects.requireNonNull(workload)
                         .client(closing.successor(closing.number() + ++successors, group, node)));
             }
-            return context.require(() -> {
+            return context.settle(() -> {
                 late.forEach(client -> client.perform(operation));
                 return check.get();
             });

@@ -35,7 +35,7 @@ public final class OtherReads {
     }
 
     /** On the clock of the run's histories. */
-    long now() {
+    public long now() {
         return clock.getAsLong();
     }
 
@@ -50,12 +50,12 @@ public final class OtherReads {
         return record(Invocation.of(request), node, () -> client.execute(request), Reply::result);
     }
 
-    Reply read(WorkloadState.Read read, ClientSession session) {
+    public Reply read(WorkloadState.Read read, ClientSession session) {
         hasReads = true;
         return record(read.invocation(), session.node(), () -> read.send().apply(session), read.result());
     }
 
-    private Reply record(
+    public Reply record(
             Invocation entry, String node, Supplier<Reply> action, Function<Reply, @Nullable Object> result) {
         return recorder == null
                 ? action.get()

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client's connections and its process in the history, seen from one node. Belongs to one thread at a time. */
-final class Session implements ClientSession, AutoCloseable {
+public final class Session implements ClientSession, AutoCloseable {
     /** Set-up and final reads wait at least this long, whatever the workload's timeout. */
     private static final Duration CLOSING_TIMEOUT = Duration.ofSeconds(5);
 
@@ -63,7 +63,7 @@ final class Session implements ClientSession, AutoCloseable {
     }
 
     /** The session of set-up and final reads. */
-    static Session closing(ClientContext context, String node, SplittableRandom random) {
+    public static Session closing(ClientContext context, String node, SplittableRandom random) {
         Workload workload = context.workload();
         Duration timeout = Collections.max(List.of(workload.timeout(), CLOSING_TIMEOUT));
         Shared shared =

@@ -102,8 +102,8 @@ final class NodeFailures {
     }
 
     /** A reason for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
-    List<Clause> atTheEnd(FaultVerbs faults) throws IOException, InterruptedException {
-        List<NodeProcess.Exit> exits = system.crashes();
+    List<Clause> atTheEnd(List<NodeProcess.Exit> crashes, FaultVerbs faults) throws IOException, InterruptedException {
+        List<NodeProcess.Exit> exits = crashes;
         Map<LogScan.Place, Clause> lines = logged(faults);
         if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
             exits = ended;

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;

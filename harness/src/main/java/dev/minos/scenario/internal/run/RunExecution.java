@@ -6,19 +6,18 @@ import dev.minos.fault.Injector;
 import dev.minos.fault.Network;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.Clause;
-import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.OtherReads;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
+import dev.minos.scenario.internal.finals.FinalChecks;
+import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.Conditions;
@@ -26,10 +25,9 @@ import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.PaddedValues;
-import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
-import dev.minos.scenario.internal.verdict.LivenessViolation;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
@@ -67,7 +65,6 @@ public final class RunExecution {
     private final RunState state;
     private final NodeFailures complaints;
     private final FaultTimeline timeline;
-    private final Liveness.Rule liveness;
     /** What counts while a run without end goes on; null in others, whose history is counted afterwards. */
     private final @Nullable RunningTally tally;
 
@@ -106,15 +103,14 @@ public final class RunExecution {
         });
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
-        this.liveness = Liveness.Rule.of(scenario, system);
+        Liveness.Rule liveness = Liveness.Rule.of(scenario, system);
         this.tally = scenario.timing().endless()
                 ? new RunningTally(system.voters(), TrafficKinds.of(scenario.workload()), liveness)
                 : null;
     }
 
     /** How it went when the clients had stopped. */
-    private record End(
-            List<String> troubles, FinalFindings findings, LostWrites lost, long nanos, boolean allStopped) {}
+    private record End(List<String> troubles, FinalChecks.Findings findings, long nanos, boolean allStopped) {}
 
     public Observed observe(MachineLoad machine) throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
@@ -156,9 +152,10 @@ public final class RunExecution {
                     situations)) {
                 sampler.reportTo(events);
                 faults.onEntry(events::fault);
-                end = drive(faults, recorder, events);
+                end = drive(faults, recorder, events, machine);
             }
-            Observations found = found(end, machine);
+            Observations found = new RunObservations(run, system, state, conditions, supervisor, complaints, timeline)
+                    .collect(end.troubles(), end.findings().observations());
             OnlineResult online = checks.finish(end.allStopped());
             History history =
                     tally == null ? recorder.snapshot() : History.builder().build();
@@ -175,7 +172,7 @@ public final class RunExecution {
                     bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore,
                     machine,
                     tally,
-                    end.lost(),
+                    end.findings().lost(),
                     system.unexplained());
         }
     }
@@ -258,11 +255,11 @@ public final class RunExecution {
     }
 
     /** Clients and faults, then everything healed, then the last questions. */
-    private End drive(FaultLog faults, Recorder recorder, EventMonitor events)
+    private End drive(FaultLog faults, Recorder recorder, EventMonitor events, MachineLoad machine)
             throws IOException, InterruptedException {
         Path file = run.directory().path().resolve(OtherReads.FILE);
         try (Recorder others = Recorder.create(file, run.clock(), Recorder.Memory.FORGET, event -> {})) {
-            ClientContext shift = new ClientContext(
+            RunContext shift = new RunContext(
                     scenario.workload(),
                     PaddedValues.of(system, scenario),
                     recorder,
@@ -273,12 +270,13 @@ public final class RunExecution {
                     new OtherReads(others, run.clock()));
             faults.onEntry(entry -> shift.disturb());
             try (WriteModeClients writers = new WriteModeClients(run, shift)) {
-                return drive(faults, shift, writers, events);
+                return drive(faults, shift, writers, events, machine);
             }
         }
     }
 
-    private End drive(FaultLog faults, ClientContext shift, WriteModeClients writers, EventMonitor events)
+    private End drive(
+            FaultLog faults, RunContext shift, WriteModeClients writers, EventMonitor events, MachineLoad machine)
             throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom(run.setup().seed());
         Clients stopped;
@@ -322,22 +320,17 @@ public final class RunExecution {
         if (loss != null) {
             throw new IOException(loss);
         }
-        FinalFindings findings = new FinalFindings(scenario, shift, run.clock());
         String obstacle = state.interrupted()
-                ? FinalFindings.INTERRUPTED
+                ? FinalChecks.INTERRUPTED
                 : isBroken
                         ? "a fault could not be healed"
                         : !allStopped
                                 ? "a client did not stop"
                                 : complaints.isReportedByTheSystem() ? "a node had failed" : null;
-        LostWrites lost = new LostWrites(List.of(), writers.unchecked());
-        if (obstacle == null) {
-            lost = new FinalChecks(scenario, shift, supervisor, findings).run(stopped, writers);
-        } else {
-            findings.cutShort(obstacle);
-        }
+        FinalChecks checks = new FinalChecks(run, shift, supervisor, writers.checks(), machine);
+        FinalChecks.Findings findings = obstacle == null ? checks.run(stopped) : checks.skip(obstacle);
         troubles.addAll(0, stopped.failures());
-        return new End(troubles, findings, lost, endNanos, allStopped);
+        return new End(troubles, findings, endNanos, allStopped);
     }
 
     private int writeOnceInterval() {
@@ -347,61 +340,5 @@ public final class RunExecution {
                         || scenario.generated()
                         || ForwardingSystem.find(system, ExactWorkloads.class).isEmpty());
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
-    }
-
-    private Observations found(End end, MachineLoad machine) throws IOException, InterruptedException {
-        List<String> troubles = new ArrayList<>(end.troubles());
-        // What could not be shown when a signal ended a run without end is nobody's fault: to be stopped is its natural
-        // end.
-        boolean isStopped = tally != null && state.interrupted();
-        List<String> unverified = new ArrayList<>(isStopped ? List.of() : timeline.unshown());
-        if (!run.setup().drawn() && tally == null) {
-            timeline.skipped().stream().distinct().forEach(unverified::add);
-        } else if (timeline.metNothing()) {
-            unverified.add("none of the faults took effect");
-        }
-        List<String> untested = new ArrayList<>();
-        for (String node : isStopped ? List.<String>of() : supervisor.lost()) {
-            untested.add("node " + node + " cannot run with its damaged files, so it is unknown whether the other nodes"
-                    + " should have been available without it");
-            timeline.loses(node);
-        }
-        untested.addAll(conditions.missed());
-        system.fetchLogs();
-        for (String words : scenario.evidence()) {
-            if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {
-                untested.add("no node's log contains '" + words + "'");
-            }
-        }
-        Observations last = end.findings().observations(late -> judged(late, machine));
-        List<String> crashed =
-                system.crashes().stream().map(exit -> exit.node()).toList();
-        List<Clause> crashes = complaints.atTheEnd(timeline.verbs());
-        troubles.addAll(timeline.unhealedApartFrom(crashes.isEmpty() ? List.of() : crashed));
-        return Checks.listed(
-                        Checks.CRASHES,
-                        Observations.of(crashes, List.of()),
-                        system.isExternal() ? "the processes of an external cluster are not watched" : null)
-                .and(Observations.of(
-                        List.of(),
-                        unverified.stream()
-                                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
-                                .toList()))
-                .and(new Observations(List.of(), troubles, untested, false, ""))
-                .and(last)
-                .and(WriteModeClients.observations(end.lost().modes()))
-                .and(Checks.ofUnusedModes(scenario.workload()));
-    }
-
-    /** The owner of an external cluster may have taken nodes down or cut them off, so being late proves nothing there. */
-    private Observations judged(List<LivenessViolation> late, MachineLoad machine) {
-        return liveness.isAsserted()
-                ? LivenessViolation.observations(late, machine)
-                : Observations.of(
-                        List.of(),
-                        late.stream()
-                                .map(check -> Clause.Kind.OTHER.saying(
-                                        "the final checks of the external cluster did not pass: " + check.sentence()))
-                                .toList());
     }
 }

@@ -76,4 +76,9 @@ public final class CounterState implements OrderedState {
     private static long count(@Nullable Object value) {
         return value instanceof Long number ? number : 0;
     }
+
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        return List.of(new Request.Write(String.valueOf(write.key()), String.valueOf(number)));
+    }
 }

@@ -41,4 +41,9 @@ public record OpaqueState(List<String> keys, BiFunction<String, String, Read> re
     public List<?> unwritten(Invocation operation, @Nullable Object result) {
         return List.of();
     }
+
+    @Override
+    public boolean coversEveryKey() {
+        return true;
+    }
 }

@@ -108,4 +108,9 @@ public record RangeState(LossProof writes) implements WorkloadState {
     public String describe(String prefix, @Nullable Object value) {
         return "an older state of that key";
     }
+
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        return List.of(new Request.Write(String.valueOf(write.key()), String.valueOf(number)));
+    }
 }

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.state;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadRun;
@@ -14,11 +15,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keys that hold the value of their last write. */
-public record RegisterState(LossProof writes, List<String> keys) implements WorkloadState {
+public class RegisterState implements WorkloadState {
+    private final LossProof writes;
+    private final List<String> keys;
+
+    public RegisterState(LossProof writes, List<String> keys) {
+        this.writes = writes;
+        this.keys = keys;
+    }
+
     /** The keys that are overwritten, and then the write-once keys whose write was acknowledged. */
     public static RegisterState of(History history) {
         LossProof writes = new LossProof(history);
@@ -63,5 +73,35 @@ public record RegisterState(LossProof writes, List<String> keys) implements Work
     @Override
     public String describe(String key, @Nullable Object value) {
         return value == null ? "no value" : "the older value " + Values.text(value);
+    }
+
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        String key = String.valueOf(write.key());
+        return WriteOnceKeys.includes(key)
+                ? List.of()
+                : List.of(new Request.Write(key, run.workload().clients() + "-" + number));
+    }
+
+    @Override
+    public List<String> absentKeys() {
+        return writeOnceKeys(List::isEmpty);
+    }
+
+    @Override
+    public List<String> indeterminateKeys() {
+        return writeOnceKeys(
+                changes -> !changes.isEmpty() && changes.get(0).operation().outcome() == Outcome.INFO);
+    }
+
+    private List<String> writeOnceKeys(Predicate<List<LossProof.Write>> which) {
+        return writes.keys().stream()
+                .filter(key -> WriteOnceKeys.includes(key) && which.test(writes.changes(key)))
+                .toList();
+    }
+
+    @Override
+    public boolean coversEveryKey() {
+        return true;
     }
 }

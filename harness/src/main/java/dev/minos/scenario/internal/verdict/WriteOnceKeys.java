@@ -42,28 +42,14 @@ public final class WriteOnceKeys {
 
     /** The keys of this kind whose write was acknowledged, oldest first. */
     public static List<String> acknowledged(History history) {
-        return keys(history, Outcome.OK);
-    }
-
-    /** Those whose write definitely failed, and which must therefore be absent. */
-    public static List<String> refused(History history) {
-        return keys(history, Outcome.FAIL);
-    }
-
-    /** Those whose write may or may not have taken effect. */
-    public static List<String> indeterminate(History history) {
-        return keys(history, Outcome.INFO);
+        return IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.OK && history.mode(i) == null)
+                .mapToObj(i -> String.valueOf(history.keys().get(history.key(i))))
+                .filter(WriteOnceKeys::includes)
+                .toList();
     }
 
     public static boolean includes(String key) {
         return key.startsWith(PREFIX);
-    }
-
-    private static List<String> keys(History history, Outcome outcome) {
-        return IntStream.range(0, history.size())
-                .filter(i -> history.outcome(i) == outcome && history.mode(i) == null)
-                .mapToObj(i -> String.valueOf(history.keys().get(history.key(i))))
-                .filter(WriteOnceKeys::includes)
-                .toList();
     }
 }

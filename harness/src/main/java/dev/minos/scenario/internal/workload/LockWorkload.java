@@ -1,14 +1,20 @@
 package dev.minos.scenario.internal.workload;
 
 import dev.minos.checker.CheckResult;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
+import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.workload.access.InitialValues;
 import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.scenario.promise.internal.Exclusion;
 import dev.minos.system.Capability;
+import dev.minos.system.Request;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
 import java.util.List;
@@ -41,8 +47,7 @@ public final class LockWorkload implements WorkloadProvider {
                         "lock", "Expiring locks whose fencing tokens must increase and reject stale writers.")
                 .generator(List.of("hold", "overstay"), List.of("MODE-read"))
                 .clients(run -> session -> new LockClient(run, session, ttl))
-                .state((history, workload) -> new RegisterState(
-                        new LossProof(history), InitialValues.keys(workload, FencingPromise.REGISTER)))
+                .state((history, workload) -> state(history, workload, ttl))
                 .linearizable(
                         "reads of the protected registers are linearizable",
                         (history, context) ->
@@ -64,5 +69,23 @@ public final class LockWorkload implements WorkloadProvider {
                     (history, context) -> Exclusion.check(history, FencingPromise.ACQUIRE, FencingPromise.RELEASE));
         }
         return lock;
+    }
+
+    /** Only the registers are read back, because a lock may expire at any time. */
+    private static WorkloadState state(History history, Workload workload, Duration ttl) {
+        return new RegisterState(new LossProof(history), InitialValues.keys(workload, FencingPromise.REGISTER)) {
+            @Override
+            public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+                String key = String.valueOf(write.key());
+                return key.startsWith(FencingPromise.LOCK)
+                        ? List.of(new Request.Acquire(key, workload.clients() + "-" + number, ttl))
+                        : super.writeAgain(run, write, number);
+            }
+
+            @Override
+            public boolean coversEveryKey() {
+                return false;
+            }
+        };
     }
 }

@@ -93,4 +93,10 @@ final class SetState implements OrderedState {
     public String describe(String set, @Nullable Object value) {
         return "a set without that change";
     }
+
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        String key = write.key() + (hasKeyPerElement(run) ? "." + write.argument() : "");
+        return List.of(new Request.Write(key, String.valueOf(number)));
+    }
 }

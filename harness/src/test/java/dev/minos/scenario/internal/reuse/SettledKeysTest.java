@@ -8,6 +8,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -186,7 +187,7 @@ final class SettledKeysTest {
             PaddedValues.of(changed.following(store, size), size).execute(request);
         }
         try (Recorder recorder = Recorder.create(directory.resolve(episodes + ".jsonl"), System::nanoTime)) {
-            ClientContext run = new ClientContext(
+            ClientContext run = new RunContext(
                     episode.workload(), store, recorder, new RunState(), Set.of(), Duration.ofSeconds(1));
             return settled.check(
                     store,

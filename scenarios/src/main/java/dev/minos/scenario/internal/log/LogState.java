@@ -112,4 +112,11 @@ final class LogState implements WorkloadState {
     public String describe(String key, @Nullable Object value) {
         return "a log without that message";
     }
+
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        return write.argument() instanceof List<?> steps && steps.get(0) instanceof List<?> send
+                ? List.of(new Logs.Send(String.valueOf(send.get(1)), number, null))
+                : List.of();
+    }
 }

@@ -130,6 +130,12 @@ public final class MaelstromWorkload implements WorkloadProvider {
             return state.unwritten(operation, result);
         }
 
+        /** The followers of a Maelstrom program need not serve. */
+        @Override
+        public boolean isServedByEveryNode() {
+            return false;
+        }
+
         @Override
         public String limitation() {
             return "Maelstrom does not require it of transactions";

@@ -132,6 +132,8 @@ final class NodeFailuresTest {
     private List<String> stopped() throws IOException, InterruptedException {
         state.interrupt();
         system.fetchLogs();
-        return complaints.atTheEnd(faults).stream().map(Clause::sentence).toList();
+        return complaints.atTheEnd(system.crashes(), faults).stream()
+                .map(Clause::sentence)
+                .toList();
     }
 }

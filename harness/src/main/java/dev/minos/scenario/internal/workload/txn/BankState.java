@@ -139,4 +139,13 @@ final class BankState implements WorkloadState {
                 .findFirst()
                 .orElse(null);
     }
+
+    /** A deposit, which no balance is too low for. */
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        return changes(write)
+                .<Request>map(change -> new Transaction(
+                        List.of(Transaction.Step.add(change.key(), number)), String.valueOf(write.mode())))
+                .toList();
+    }
 }

@@ -76,8 +76,12 @@ final class IsolationState implements WorkloadState {
 
     @Override
     public Request write(String key, String mode) {
+        return change(key, mode, 1);
+    }
+
+    private Request change(String key, String mode, long value) {
         return new Transaction(
-                List.of(ofLists ? Transaction.Step.append(key, 1) : Transaction.Step.write(key, 1)), mode);
+                List.of(ofLists ? Transaction.Step.append(key, value) : Transaction.Step.write(key, value)), mode);
     }
 
     @Override
@@ -99,5 +103,13 @@ final class IsolationState implements WorkloadState {
         }
         return (value == null ? "no value" : ofLists ? "a list without its element" : "the older value " + value)
                 + " in " + key;
+    }
+
+    @Override
+    public List<Request> writeAgain(WorkloadRun run, Operation write, long number) {
+        return Recorded.rows(write.argument())
+                .filter(step -> !isRead(step))
+                .map(step -> change(String.valueOf(step.get(1)), String.valueOf(write.mode()), number))
+                .toList();
     }
 }

@@ -1,9 +1,10 @@
-package dev.minos.scenario.internal.client;
+package dev.minos.scenario.internal.finals;
 
 import dev.minos.history.Operation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.claim.ValueText;
+import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;

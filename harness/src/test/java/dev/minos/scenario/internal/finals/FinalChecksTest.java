@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.run;
+package dev.minos.scenario.internal.finals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,15 +12,16 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
-import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.scenario.internal.status.Supervisor;
+import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Simulated;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class FinalChecksTest {
     private List<Check.Status> statuses = List.of();
 
     /** Serves no read. */
-    private final class Store extends InProcessSystem implements SystemClient {
+    private final class Store extends InProcessSystem implements SystemClient, Simulated {
         Store() {
             super("wedged", 1);
         }
@@ -117,13 +118,12 @@ final class FinalChecksTest {
     private List<String> ask() throws Exception {
         Store store = new Store();
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
-            ClientContext shift = new ClientContext(
+            RunContext shift = new RunContext(
                     SCENARIO.workload(), store, recorder, new RunState(), Set.of(), Duration.ofMillis(300));
             try (Clients clients = Clients.start(shift, new SplittableRandom(1))) {
                 assertTrue(clients.stop(Duration.ofSeconds(30)));
                 staleReads.set(0);
                 shift.closingLog().record(new Request.Write("k0", "1"), "n1", () -> Reply.ok(null, -1, "n1"));
-                FinalFindings findings = new FinalFindings(SCENARIO, shift, System::nanoTime);
                 ScenarioRun.Setup setup = new ScenarioRun.Setup(
                         1,
                         null,
@@ -132,11 +132,14 @@ final class FinalChecksTest {
                         new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
                 RunFacts run =
                         new RunFacts(SCENARIO, setup, new RunDirectory(directory), Instant.EPOCH, System::nanoTime);
-                try (WriteModeClients writers = new WriteModeClients(run, shift)) {
-                    new FinalChecks(SCENARIO, shift, new Supervisor(store, false), findings).run(clients, writers);
-                }
-                Observations found = findings.observations(late -> Observations.of(
-                        late.stream().map(LivenessViolation::reason).toList(), List.of()));
+                Observations found = new FinalChecks(
+                                run,
+                                shift,
+                                new Supervisor(store, false),
+                                List.of(),
+                                MachineLoad.of(store, System::nanoTime))
+                        .run(clients)
+                        .observations();
                 statuses = found.checks().stream().map(Check::status).toList();
                 return found.storeFailures();
             }

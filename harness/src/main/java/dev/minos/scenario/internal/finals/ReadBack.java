@@ -1,12 +1,16 @@
-package dev.minos.scenario.internal.client;
+package dev.minos.scenario.internal.finals;
 
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.claim.Claims;
-import dev.minos.scenario.internal.client.KeyReads.Source;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.client.Session;
+import dev.minos.scenario.internal.finals.KeyReads.Source;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import java.time.Duration;
@@ -78,7 +82,16 @@ public final class ReadBack {
             List<String> unread,
             @Nullable String refusal,
             @Nullable String divergence,
-            @Nullable String violation) {}
+            @Nullable String violation) {
+        /** What the nodes did not do in their time. */
+        public List<Clause> late(Duration time) {
+            String differ = "the replicas still differ " + time.toSeconds() + " s after the last write: ";
+            return Stream.concat(
+                            Stream.ofNullable(refusal).map(Results::notRecovered),
+                            Stream.ofNullable(divergence).map(where -> Clause.Kind.DIVERGED.saying(differ + where)))
+                    .toList();
+        }
+    }
 
     private final ClientContext context;
     private final WorkloadState state;
@@ -96,6 +109,11 @@ public final class ReadBack {
 
     /** @param log of the history that the state was made from */
     public ReadBack(ClientContext context, WorkloadState state, Scope scope, ClientLog log) {
+        this(context, state, List.of(), scope, log);
+    }
+
+    /** @param more keys that are read after those of the state */
+    ReadBack(ClientContext context, WorkloadState state, List<String> more, Scope scope, ClientLog log) {
         this.context = context;
         this.state = state;
         this.scope = scope;
@@ -104,7 +122,8 @@ public final class ReadBack {
         for (String mode : scope == Scope.REPLICAS
                 ? Stream.ofNullable(context.workload().nodeLocalMode()).toList()
                 : context.modesByStrength()) {
-            List<String> own = state.keys(mode);
+            List<String> own =
+                    Stream.concat(state.keys(mode).stream(), more.stream()).toList();
             own.forEach(key -> modesByKey
                     .computeIfAbsent(key, none -> new LinkedHashSet<>())
                     .add(mode));

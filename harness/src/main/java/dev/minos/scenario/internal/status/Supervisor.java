@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.run;
+package dev.minos.scenario.internal.status;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.NodeProcess;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  *
  * @param hasProcesses whether the nodes are the testbed's to start
  */
-record Supervisor(SystemUnderTest system, boolean hasProcesses) {
+public record Supervisor(SystemUnderTest system, boolean hasProcesses) {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     /** A member that joins anew is sent everything first. */
     private static final Duration JOINED = Duration.ofSeconds(60);
@@ -27,7 +27,7 @@ record Supervisor(SystemUnderTest system, boolean hasProcesses) {
      *
      * @param isHit whether a fault is aimed at a node now, to which it is left
      */
-    synchronized boolean startAgain(Predicate<String> isHit) throws IOException {
+    public synchronized boolean startAgain(Predicate<String> isHit) throws IOException {
         Cluster cluster = system.cluster();
         List<String> ended = ended().stream().filter(node -> !isHit.test(node)).toList();
         List<String> started = new ArrayList<>();
@@ -71,12 +71,12 @@ record Supervisor(SystemUnderTest system, boolean hasProcesses) {
     }
 
     /** Whether a node is lost for good. */
-    boolean hasLost() {
+    public boolean hasLost() {
         return !Renewal.isPossible(system.cluster()) && !lost().isEmpty();
     }
 
     /** Nodes that do not run with the files that a fault has damaged, and that nobody has brought back. */
-    synchronized List<String> lost() {
+    public synchronized List<String> lost() {
         return ended().stream()
                 .filter(node -> system.cluster().process(node).isDamaged())
                 .toList();

@@ -1,6 +1,12 @@
-package dev.minos.scenario.internal.client;
+package dev.minos.scenario.internal.finals;
 
+import dev.minos.history.History;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.state.RegisterState;
+import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -10,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -19,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Tests whether the healed cluster takes writes again. Some node must accept each of several keys. If every node accepted
  * writes before the first fault, each must accept one again. Belongs to one thread.
  */
-public final class FinalWrites {
+final class FinalWrites {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** So many that every shard of a cluster has one. */
     private static final List<String> KEYS =
@@ -31,10 +38,13 @@ public final class FinalWrites {
     private final Set<String> nodes = new LinkedHashSet<>();
     private boolean isSupported;
 
-    /** @param write makes the request for a key */
-    public FinalWrites(ClientContext context, Function<String, Request> write) {
+    FinalWrites(ClientContext context) {
+        // The small write does not depend on the history.
+        History none = History.builder().build();
+        WorkloadState state = Objects.requireNonNullElse(
+                context.workload().kind().state(none, context.workload()), RegisterState.of(none));
         this.context = context;
-        this.write = write;
+        this.write = key -> state.write(key, context.modesByStrength().get(0));
         // A node that has lost its shards in a failover may refuse every key.
         if (context.earlyWriters().containsAll(context.system().members())
                 && !(context.system().capabilities().contains(Capability.SHARDED) && context.hasRefusedEarly())) {
@@ -42,13 +52,22 @@ public final class FinalWrites {
         }
     }
 
-    /** False if the system's client has said of every such write that it does not know it. */
-    public boolean isSupported() {
-        return isSupported;
+    Results check() throws InterruptedException {
+        String refusal = context.settle(this::refusal);
+        if (refusal == null) {
+            return Results.passedUnless(
+                    Checks.FINAL_WRITES,
+                    isSupported ? null : "the workload names no small write that this system takes");
+        }
+        return Results.late(
+                Checks.FINAL_WRITES,
+                context.system().isExternal()
+                        ? Clause.Kind.NO_RECOVERY.saying(refusal)
+                        : Results.notRecovered(refusal));
     }
 
     /** Tries the writes that are still owed, and returns the first that fails as a clause; null if none does. */
-    public @Nullable String refusal() {
+    private @Nullable String refusal() {
         Map<String, String> errors = new HashMap<>();
         String error = "";
         for (String node : context.system().members()) {
@@ -60,11 +79,10 @@ public final class FinalWrites {
         if (!isSupported || (keys.isEmpty() && nodes.isEmpty())) {
             return null;
         }
-        String what = keys.isEmpty()
+        return keys.isEmpty()
                 ? nodes.iterator().next() + " accepts no write, although it did at first: "
                         + errors.get(nodes.iterator().next())
                 : "no node accepts a write of " + keys.iterator().next() + ": " + error;
-        return context.system().isExternal() ? what : context.notRecovered(what);
     }
 
     /** Returns the first error. A node may refuse the keys of another, so only a timeout ends its turn. */

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.client;
+package dev.minos.scenario.internal.finals;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,7 +12,10 @@ import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.client.ReadBack.Scope;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.finals.ReadBack.Scope;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Reply;
@@ -235,7 +238,7 @@ final class ReadBackTest {
         Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, mix)));
         try (Recorder recorder =
                 Recorder.create(directory.resolve(clock.incrementAndGet() + ".jsonl"), clock::incrementAndGet)) {
-            ClientContext context = new ClientContext(
+            ClientContext context = new RunContext(
                     workload, new FakeSystem(firstTwo, third), recorder, new RunState(), Set.of(), settleWithin);
             ClientLog log = context.log(0);
             writes.forEach((write, reply) -> log.record(write, "n1", () -> reply));

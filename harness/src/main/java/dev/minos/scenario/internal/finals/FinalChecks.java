@@ -1,0 +1,213 @@
+package dev.minos.scenario.internal.finals;
+
+import dev.minos.history.History;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.finals.Results.Status;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.reuse.ClusterLease;
+import dev.minos.scenario.internal.reuse.Rereads;
+import dev.minos.scenario.internal.status.Supervisor;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.LivenessViolation;
+import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Thrown;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The end of every run. With all faults healed and the clients stopped, the cluster must take writes, every node must
+ * serve the workload's state, no acknowledged write may be missing, and the replicas must agree. Each step returns its
+ * {@link Results}, and {@link #run} decides which of them count. Belongs to one thread.
+ */
+public record FinalChecks(
+        RunFacts facts, RunContext context, Supervisor supervisor, List<WriteModeCheck> modes, MachineLoad machine) {
+    public static final String INTERRUPTED = "the run was interrupted";
+
+    /** Enough for an election, so that the final reads can still count lost writes. */
+    private static final Duration AFTER_VIOLATION = Duration.ofSeconds(5);
+    /** The checks that prove nothing unless the nodes have had their time. */
+    private static final List<String> TIMED = List.of(Checks.FINAL_WRITES, Checks.FINAL_READS, Checks.CONVERGENCE);
+    /** A result for later steps, which the verdict does not list. */
+    private static final String READY = "ready";
+
+    /** What the final checks add to the verdict. */
+    public record Findings(Observations observations, LostWrites lost) {}
+
+    private interface Step {
+        Results make(Results earlier) throws IOException, InterruptedException;
+    }
+
+    /** The used keys are written after the reads, to hide no loss, and not after a loss, which may explain a refusal. */
+    private List<Step> steps(Clients clients) {
+        History ofClients = context.history();
+        UsedKeys used = new UsedKeys(context, ofClients);
+        Predicate<Results> isReady = earlier -> earlier.has(READY, Status.PASSED);
+        Predicate<Results> isIntact = earlier -> earlier.lost().isEmpty() && !context.isDecided();
+        // An episode that was stopped at a violation has its finding, and a broken store reads slowly.
+        Predicate<Results> isWorthReading =
+                earlier -> !(facts.scenario().generated() && context.state().hasFailed());
+        List<Step> steps = new ArrayList<>(List.of(
+                earlier -> recover(),
+                when(isReady, earlier -> new FinalWrites(context).check()),
+                when(isReady, earlier -> context.finish(clients)),
+                when(
+                        isWorthReading,
+                        earlier -> new FinalReads(context, context.closingLog())
+                                .check(facts.scenario(), ofClients.size(), earlier)),
+                when(isIntact, earlier -> used.check(clients))));
+        modes.forEach(mode -> steps.add(earlier -> mode.check(facts.scenario(), context)));
+        steps.add(when(earlier -> !earlier.isLate() && whyCutShort() == null, earlier -> readEarlierKeys()));
+        return steps;
+    }
+
+    private static Step when(Predicate<Results> isDue, Step step) {
+        return earlier -> isDue.test(earlier) ? step.make(earlier) : Results.NONE;
+    }
+
+    public Findings run(Clients clients) throws IOException, InterruptedException {
+        long fromNanos = facts.clock().getAsLong();
+        long toNanos = fromNanos;
+        Results all = Results.NONE;
+        List<String> thrown = List.of();
+        try {
+            for (Step step : steps(clients)) {
+                boolean hadTime = !context.isDecided();
+                Results own = step.make(all).without(one -> !hadTime && isMissedDeadline(one));
+                if (own.all().stream().anyMatch(FinalChecks::isMissedDeadline)) {
+                    context.stopWaiting();
+                }
+                toNanos = own.isLate() ? facts.clock().getAsLong() : toNanos;
+                boolean isLate = !hadTime || all.isLate() || own.isLate();
+                all = all.and(own.without(one -> isLate && TIMED.contains(one.check()) && one.status() != Status.LATE));
+            }
+        } catch (RuntimeException | LinkageError | AssertionError e) {
+            thrown = List.of("the final reads of the workload '"
+                    + context.workload().kind().word() + "' threw " + Thrown.text(e));
+        }
+        // A signal that ends the testbed ends its nodes too, perhaps a moment earlier.
+        String cut = all.isLate() && context.state().interruptedSoon() ? INTERRUPTED : whyCutShort();
+        Findings found = findings(
+                all.without(one -> cut != null && TIMED.contains(one.check())),
+                cut != null ? cut : thrown.isEmpty() ? "an earlier check had failed" : thrown.get(0),
+                fromNanos,
+                toNanos);
+        return new Findings(
+                found.observations.and(new Observations(List.of(), thrown, List.of(), false, "")), found.lost);
+    }
+
+    /** Lists every check as not made. */
+    public Findings skip(String why) {
+        return findings(Results.NONE, why, 0, 0);
+    }
+
+    /** A failure in a workload's own words need not rest on the nodes' time. */
+    private static boolean isMissedDeadline(Results.Result result) {
+        return result.status() == Status.LATE && result.reason().kind() != Clause.Kind.OTHER;
+    }
+
+    private @Nullable String whyCutShort() {
+        if (context.isInterrupted()) {
+            return INTERRUPTED;
+        }
+        if (context.hasFailed()) {
+            return "the run had already failed";
+        }
+        return supervisor.lost().isEmpty() ? null : "a node cannot run with its damaged files";
+    }
+
+    private Findings findings(Results all, String whyNotEnded, long fromNanos, long toNanos) {
+        Observations listed = Observations.NONE;
+        for (String check : Stream.concat(TIMED.stream(), Stream.of(Checks.OTHER_READS, Checks.DURABILITY))
+                .toList()) {
+            Observations found = judged(all.reasons(check, Status.LATE).stream()
+                            .map(reason -> new LivenessViolation(reason, fromNanos, toNanos))
+                            .toList())
+                    .and(Observations.of(all.reasons(check, Status.FAILED), all.reasons(check, Status.UNKNOWN)));
+            String obstacle = all.reasons(check, Status.NOT_MADE).stream()
+                    .map(Clause::sentence)
+                    .findFirst()
+                    .orElse(all.has(check, Status.PASSED) ? null : whyNotEnded);
+            if (check.equals(Checks.DURABILITY) && !all.lost().isEmpty()) {
+                // The verdict decides whether the scenario allows the loss.
+                listed = listed.and(found)
+                        .and(Checks.listing(
+                                List.of(Checks.of(check, "", all.lost().sentence(), null))));
+            } else if (!check.equals(Checks.OTHER_READS)
+                    || context.otherReads().hasReads()
+                    || !found.equals(Observations.NONE)) {
+                listed = listed.and(Checks.listed(check, found, obstacle));
+            }
+        }
+        List<WriteModeResult> ofModes = new ArrayList<>(all.lost().modes());
+        modes.stream().skip(ofModes.size()).map(WriteModeCheck::unchecked).forEach(ofModes::add);
+        return new Findings(
+                listed.and(WriteModeCheck.observations(ofModes)),
+                new LostWrites(all.lost().keys(), ofModes));
+    }
+
+    /** The owner of an external cluster may have taken nodes down or cut them off, so being late proves nothing there. */
+    private Observations judged(List<LivenessViolation> late) {
+        return Liveness.Rule.of(facts.scenario(), context.system()).isAsserted()
+                ? LivenessViolation.observations(late, machine)
+                : Observations.of(
+                        List.of(),
+                        late.stream()
+                                .map(check -> Clause.Kind.OTHER.saying(
+                                        "the final checks of the external cluster did not pass: " + check.sentence()))
+                                .toList());
+    }
+
+    private Results recover() throws IOException, InterruptedException {
+        context.state().enter("recovering");
+        Results ready = awaitNodes();
+        context.state().enter("final reads");
+        return ready;
+    }
+
+    /** Passes if all nodes are ready, or that cannot be told. */
+    private Results awaitNodes() throws IOException, InterruptedException {
+        Duration patience = context.state().hasFailed() ? AFTER_VIOLATION : context.settleWithin();
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (!context.system().isReady() && !context.isInterrupted() && !supervisor.hasLost()) {
+            // A node that has crashed is not started again.
+            if (context.hasCrashed()) {
+                return Results.NONE;
+            }
+            if (supervisor.startAgain(node -> false)) {
+                deadline = System.nanoTime() + patience.toNanos();
+            }
+            if (System.nanoTime() > deadline) {
+                return Results.late(
+                        Checks.FINAL_READS,
+                        Clause.Kind.NO_RECOVERY.saying("the cluster did not recover within "
+                                + context.settleWithin().toSeconds() + " s"
+                                + (context.system().isExternal() ? ": " : " after all faults were healed: ")
+                                + context.system().states()));
+            }
+            Thread.sleep(50);
+        }
+        return context.isInterrupted() ? Results.NONE : Results.passed(READY);
+    }
+
+    private Results readEarlierKeys() throws InterruptedException {
+        ClusterLease lease = ClusterLease.of(context.system()).orElse(null);
+        Rereads read = lease == null ? Rereads.NONE : lease.finish(context);
+        return Results.lateReads(clauses(Clause.Kind.DIVERGED, read.lagging()))
+                .and(Results.of(Checks.OTHER_READS, Status.FAILED, clauses(Clause.Kind.CHANGED_KEY, read.violations())))
+                .and(Results.of(Checks.OTHER_READS, Status.UNKNOWN, clauses(Clause.Kind.OTHER, read.unread())));
+    }
+
+    private static List<Clause> clauses(Clause.Kind kind, List<String> sentences) {
+        return sentences.stream().map(kind::saying).toList();
+    }
+}

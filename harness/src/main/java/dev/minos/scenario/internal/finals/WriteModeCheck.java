@@ -1,0 +1,99 @@
+package dev.minos.scenario.internal.finals;
+
+import dev.minos.history.History;
+import dev.minos.history.Recorder;
+import dev.minos.scenario.Check;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.finals.ReadBack.Scope;
+import dev.minos.scenario.internal.finals.Results.Status;
+import dev.minos.scenario.internal.result.Judge;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.system.internal.spi.WriteModes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Counts what a write mode has lost. Its reads go into that mode's own history. */
+public record WriteModeCheck(
+        WriteModes.Mode mode, WorkloadState state, long acknowledged, Recorder recorder, ClientLog log) {
+    /** The result of a run that cannot read its writes back. */
+    WriteModeResult unchecked() {
+        return new WriteModeResult(mode.name(), mode.durable(), acknowledged, 0, List.of());
+    }
+
+    /** Reads the acknowledged writes back, the durable ones at every node. */
+    Results check(Scenario scenario, ClientContext context) throws InterruptedException {
+        ReadBack.Result read = new ReadBack(context, state, mode.durable() ? Scope.EVERY_NODE : Scope.ANY_NODE, log)
+                .run(ReadBack.READING.plus(context.state().elapsed()));
+        long undecided = read.undecided().stream()
+                .mapToLong(key -> state.lacks(key, null).size())
+                .sum();
+        WriteModeResult result = new WriteModeResult(
+                mode.name(),
+                mode.durable(),
+                acknowledged,
+                acknowledged - undecided,
+                read.lost().keys());
+        Results counted = Results.of(new LostWrites(List.of(), List.of(result)));
+        if (!mode.durable() || !read.lost().isEmpty()) {
+            return counted.and(violations(context, any -> Expectation.VIOLATION));
+        }
+        FinalReads reads = new FinalReads(context, log);
+        reads.readAbsent(state);
+        return counted.and(reads.ofNodes(read)).and(violations(context, scenario::expected));
+    }
+
+    /** The first in the reads of a mode's history. Where its writes may be lost, only an unwritten value is one. */
+    private Results violations(ClientContext context, Function<String, Expectation> expected) {
+        History history = recorder.snapshot();
+        Judge judge = new Judge(context.workload(), Judge.OPTIONS, null);
+        List<Clause> found = history.modes().stream()
+                .map(read -> judge.check(history, read, expected.apply(read)).result())
+                .filter(result -> result.expectation() == Expectation.VIOLATION
+                        ? result.claims().stream()
+                                .anyMatch(claim ->
+                                        Checks.hasFailed(claim) && claim.name().equals(Checks.WRITTEN_VALUES))
+                        : result.verdict() == ModeResult.Word.VIOLATED && !result.met())
+                .limit(1)
+                .map(result -> Clause.Kind.OTHER.saying((result.expectation() == Expectation.LINEARIZABLE
+                                ? "linearizability violation in "
+                                : "violation in ")
+                        + result.subject().title() + " of the write mode '" + mode.name() + "': "
+                        + result.anomalies()
+                                .get(0)
+                                .description()
+                                .replaceFirst("^The ", "the ")
+                                .replaceFirst("\\.$", "")))
+                .toList();
+        return Results.of(Checks.OTHER_READS, Status.FAILED, found);
+    }
+
+    /** The check of each mode, and why these results leave one untested. */
+    static Observations observations(List<WriteModeResult> results) {
+        List<Clause> untested = new ArrayList<>();
+        List<Check> checks = new ArrayList<>();
+        for (WriteModeResult result : results) {
+            long unread = result.acknowledged() - result.checked();
+            String gap = result.acknowledged() == 0
+                    ? "no write in the mode '" + result.mode() + "' was acknowledged"
+                    : unread == 0
+                            ? null
+                            : unread + " of " + result.acknowledged() + " writes in the mode '" + result.mode()
+                                    + "' could not be read back";
+            if (gap != null && (result.checked() == 0 || result.durable())) {
+                untested.add(Clause.Kind.OTHER.saying(gap));
+            }
+            checks.add(Checks.of(Checks.DURABILITY, result.mode(), result.lost() > 0 ? result.text() : null, gap));
+        }
+        return Observations.of(List.of(), untested).and(Checks.listing(checks));
+    }
+}

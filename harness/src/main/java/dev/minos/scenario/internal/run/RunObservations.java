@@ -1,0 +1,73 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.fault.NodeProcess;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.reach.Conditions;
+import dev.minos.scenario.internal.status.Supervisor;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects what a run has observed beside its history, after the final checks. Belongs to the thread of the run. */
+record RunObservations(
+        RunFacts run,
+        SystemUnderTest system,
+        RunState state,
+        Conditions conditions,
+        Supervisor supervisor,
+        NodeFailures complaints,
+        FaultTimeline timeline) {
+    /** @param last what the final checks found */
+    Observations collect(List<String> ofTestbed, Observations last) throws IOException, InterruptedException {
+        Scenario scenario = run.scenario();
+        boolean isEndless = scenario.timing().endless();
+        List<String> troubles = new ArrayList<>(ofTestbed);
+        // What could not be shown when a signal ended a run without end is nobody's fault: to be stopped is its natural
+        // end.
+        boolean isStopped = isEndless && state.interrupted();
+        List<String> unverified = new ArrayList<>(isStopped ? List.of() : timeline.unshown());
+        if (!run.setup().drawn() && !isEndless) {
+            timeline.skipped().stream().distinct().forEach(unverified::add);
+        } else if (timeline.metNothing()) {
+            unverified.add("none of the faults took effect");
+        }
+        List<String> untested = new ArrayList<>();
+        for (String node : isStopped ? List.<String>of() : supervisor.lost()) {
+            untested.add("node " + node + " cannot run with its damaged files, so it is unknown whether the other nodes"
+                    + " should have been available without it");
+            timeline.loses(node);
+        }
+        untested.addAll(conditions.missed());
+        system.fetchLogs();
+        for (String words : scenario.evidence()) {
+            if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {
+                untested.add("no node's log contains '" + words + "'");
+            }
+        }
+        List<NodeProcess.Exit> exits = system.crashes();
+        List<Clause> crashes = complaints.atTheEnd(exits, timeline.verbs());
+        troubles.addAll(timeline.unhealedApartFrom(
+                crashes.isEmpty()
+                        ? List.of()
+                        : exits.stream().map(NodeProcess.Exit::node).toList()));
+        return Checks.listed(
+                        Checks.CRASHES,
+                        Observations.of(crashes, List.of()),
+                        system.isExternal() ? "the processes of an external cluster are not watched" : null)
+                .and(Observations.of(
+                        List.of(),
+                        unverified.stream()
+                                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
+                                .toList()))
+                .and(new Observations(List.of(), troubles, untested, false, ""))
+                .and(last)
+                .and(Checks.ofUnusedModes(scenario.workload()));
+    }
+}
