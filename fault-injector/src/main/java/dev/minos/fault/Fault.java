@@ -90,4 +90,9 @@ public sealed interface Fault
     static Fault parse(String line) {
         return FaultParser.parse(line);
     }
+
+    /** The links that its line names; empty if it names none. */
+    default List<LinkPattern> patterns() {
+        return List.of();
+    }
 }

@@ -2,11 +2,7 @@ package dev.minos.scenario.internal.failure;
 
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Flaky;
-import dev.minos.fault.LinkFault;
-import dev.minos.fault.LinkPattern;
 import dev.minos.fault.PowerFault;
-import dev.minos.fault.Ramp;
 import dev.minos.fault.Schedules;
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -115,28 +111,20 @@ public record Hazards(Promises promises, int nodes) {
     }
 
     private static boolean aimsAtFollowers(Fault fault) {
-        return links(fault).isEmpty()
+        return fault.patterns().isEmpty()
                 ? !fault.targets().isEmpty() && fault.targets().stream().allMatch(Hazards::isFollower)
-                : links(fault).stream().allMatch(link -> isFollower(link.from()) || isFollower(link.to()));
+                : fault.patterns().stream().allMatch(link -> isFollower(link.from()) || isFollower(link.to()));
     }
 
     /** The followers that may lose touch with their leader. Each use of the role may draw another. */
     private static Stream<?> stranded(Fault fault) {
-        Stream<Target> ends = links(fault).isEmpty()
+        Stream<Target> ends = fault.patterns().isEmpty()
                 ? fault.targets().stream()
-                : links(fault).stream()
+                : fault.patterns().stream()
                         .filter(link -> !isFollower(link.from()) || !isFollower(link.to()))
                         .flatMap(link -> Stream.of(link.from(), link.to()));
         return ends.filter(Hazards::isFollower)
                 .flatMap(end -> end instanceof Target.Named named ? named.nodes().stream() : Stream.of(new Object()));
-    }
-
-    private static List<LinkPattern> links(Fault fault) {
-        return fault instanceof LinkFault link
-                ? link.patterns()
-                : fault instanceof Flaky flaky
-                        ? flaky.patterns()
-                        : fault instanceof Ramp ramp ? ramp.patterns() : List.of();
     }
 
     private static boolean isFollower(Target target) {
