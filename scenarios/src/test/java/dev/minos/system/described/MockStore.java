@@ -63,6 +63,7 @@ public final class MockStore implements AutoCloseable {
         WRITES_ONLY_AT_B,
         DECLINES_FOR_TWENTY_SECONDS,
         B_LACKS_ITS_TABLE_FOR_TWENTY_SECONDS,
+        B_GETS_ONLY_ITS_TABLE,
         B_ANSWERS_READS_WITH_302,
         B_REJECTS_QUORUM_READS,
         APPENDS,
@@ -130,9 +131,8 @@ public final class MockStore implements AutoCloseable {
         if (quirk == Quirk.DECLINES_FOR_TWENTY_SECONDS && clock.getAsLong() < 20 * SECOND) {
             return new Response(202, "later");
         }
-        if (quirk == Quirk.B_LACKS_ITS_TABLE_FOR_TWENTY_SECONDS
+        if ((quirk == Quirk.B_LACKS_ITS_TABLE_FOR_TWENTY_SECONDS || quirk == Quirk.B_GETS_ONLY_ITS_TABLE)
                 && node.equals("b")
-                && query.contains("mode=local")
                 && clock.getAsLong() < 20 * SECOND) {
             return new Response(400, "no such table");
         }
@@ -140,7 +140,7 @@ public final class MockStore implements AutoCloseable {
         if (parts.length != 2) {
             return new Response(404, "unknown route");
         }
-        String key = (quirk == Quirk.NEVER_REPLICATES ? node : "") + parts[1];
+        String key = (quirk == Quirk.NEVER_REPLICATES || quirk == Quirk.B_GETS_ONLY_ITS_TABLE ? node : "") + parts[1];
         if (!Set.of("GET", "PUT", "DELETE").contains(parts[0])) {
             return new Response(405, "");
         }

@@ -143,7 +143,15 @@ final class PreflightTest {
         }
         assertEquals(2, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).startsWith("mock.yaml:28: The rule {status: 5xx, means: fail}"), warnings::toString);
-        assertTrue(warnings.get(1).contains("was not read at b"), warnings::toString);
+        assertTrue(warnings.get(1).contains("was not read at b within 2 s"), warnings::toString);
+    }
+
+    @Test
+    void theWarningAboutALateReplicaSaysHowLongItWasWaitedFor() throws IOException {
+        try (MockStore store = new MockStore(Quirk.B_GETS_ONLY_ITS_TABLE, now::get)) {
+            assertTrue(preflight(store.description(), false));
+        }
+        assertTrue(warnings.toString().contains("was not read at b within 32 s"), warnings::toString);
     }
 
     @Test

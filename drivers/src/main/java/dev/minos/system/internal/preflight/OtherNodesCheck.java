@@ -3,6 +3,7 @@ package dev.minos.system.internal.preflight;
 import dev.minos.system.Request;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,29 +21,33 @@ record OtherNodesCheck(Session session) {
         String value = session.freshValue();
         Exchange write = session.write(key, value);
         List<String> others = session.nodes().subList(1, session.nodes().size());
-        long since = session.now();
+        long written = session.now();
+        long since = written;
+        Duration waited = Duration.ZERO;
         Exchange unseen = null;
         for (String node : others) {
             for (String mode : session.modes()) {
                 Request request = new Request.Read(key, mode);
                 Duration left = PATIENCE.minusNanos(session.now() - since);
-                Exchange read = session.await(node, request, left, one -> one.returned(value) || isRefusal(one, mode));
-                if (isMisread(read, value) && !read.isOk() && session.isNodeLocal(mode)) {
+                Predicate<Exchange> isSettled = one -> one.returned(value) || isRefusal(one, mode);
+                Exchange read = session.await(node, request, left, isSettled);
+                if (isMisread(read, value) && !read.isOk()) {
                     // A replica may answer before it has begun to replicate, and then lacks even the setup's table.
-                    read = session.await(node, request, Session.STARTUP_PATIENCE, one -> one.returned(value));
+                    read = session.await(node, request, Session.STARTUP_PATIENCE, isSettled);
                     since = session.now();
                 }
                 if (isMisread(read, value)) {
                     session.require(() -> misread(session.send(node, request), value));
                 } else if (unseen == null && !read.returned(value) && !isRefusal(read, mode)) {
                     unseen = read;
+                    waited = Duration.ofNanos(session.now() - written);
                 }
             }
         }
         if (unseen != null) {
             session.warn(Finding.ofRule(
                     "A value written at " + write.node() + " was not read at " + unseen.node() + " within "
-                            + PATIENCE.toSeconds()
+                            + waited.toSeconds()
                             + " s. If the store is not at fault, check that 'command' and 'peers' join the"
                             + " nodes into one cluster, and that the rule matches this response. If a node holds only"
                             + " some keys, add 'sharded: true'.",
