@@ -25,6 +25,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.spi.Simulated;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -324,16 +325,22 @@ final class OneVerdictTest {
     }
 
     /** A map that misbehaves as its name says. */
-    private final class Store extends InProcessSystem {
+    private final class Store extends InProcessSystem implements Simulated {
         private final Map<String, String> latest = new HashMap<>();
         private final Map<String, String> first = new HashMap<>();
         private final long startedNanos = System.nanoTime();
         private int requests;
+        private int reads;
         private int writes;
         private boolean isAtEnd;
 
         Store(String name) {
             super(name, 2);
+        }
+
+        @Override
+        public synchronized boolean needsTraffic() {
+            return reads < 100 || requests - reads < 30;
         }
 
         private boolean is(String... names) {
@@ -399,6 +406,7 @@ final class OneVerdictTest {
                 latest.put(write.key(), write.value());
                 return Reply.ok(null, -1, node);
             }
+            reads++;
             boolean isOld = isAtEnd ? is("forgetful") || (is("diverging") && node.equals("n2")) : is("stale");
             return Reply.ok((isOld ? first : latest).get(request.key()), -1, node);
         }

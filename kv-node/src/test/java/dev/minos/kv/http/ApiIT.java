@@ -14,6 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,10 @@ final class ApiIT {
     @BeforeAll
     static void start() throws Exception {
         cluster = TestCluster.embedded(directory, 3, "--election-timeout", "2s..4s");
+    }
+
+    @BeforeEach
+    void findLeader() throws Exception {
         leader = cluster.leader();
     }
 

@@ -91,8 +91,15 @@ final class MembershipIT {
 
     @Test
     void aClusterGrowsFromOneNodeAndTellsItsNumbers() throws Exception {
-        try (TestCluster cluster =
-                TestCluster.embedded(directory, 1, "--consistent-reads", "log", "--on-follower", "forward")) {
+        try (TestCluster cluster = TestCluster.embedded(
+                directory,
+                1,
+                "--consistent-reads",
+                "log",
+                "--on-follower",
+                "forward",
+                "--election-timeout",
+                "2s..4s")) {
             cluster.put("k", "1");
             // Both at once: one of them is told to come again.
             cluster.join("n2", "n1");

@@ -133,7 +133,7 @@ class DurabilityIT {
 
     /** One signal right after the other, as nothing in Java could send them. */
     private void kill(List<String> victims) throws Exception {
-        List<String> command = new ArrayList<>(List.of("kill", "-KILL"));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -KILL \"$@\"", "sh"));
         for (String victim : victims) {
             system.cluster().process(victim).foreseeEnd();
             command.add(String.valueOf(system.cluster().process(victim).pid()));

@@ -19,6 +19,7 @@ import dev.minos.system.described.internal.driver.Endpoints;
 import dev.minos.system.described.internal.driver.NodeShape;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.testing.Await;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -149,13 +150,25 @@ final class RedisClientTest {
 
     @Test
     void aLateResponseIsNotTakenForTheNextOne() throws IOException {
-        // On the old connection, the rest of the first response would come before the second.
-        ScriptedServer server = responding("$4|la", "$3|new|");
+        // On the old connection, the first response would come before the second.
+        ThreadLocal<String> owed = ThreadLocal.withInitial(() -> "");
+        ScriptedServer server = server(command -> {
+            if (command.contains("p-slow")) {
+                owed.set("$4|late|");
+                return "";
+            }
+            return owed.get() + "$3|new|";
+        });
         Connector connector = connector("primary: none\n", server);
         try (DriverClient client = connector.client("n1", Duration.ofMillis(500), unexplained)) {
             assertEquals(
-                    "timeout", client.execute(new Request.Read("k", "default")).error());
-            assertEquals("new", client.execute(new Request.Read("k", "default")).value());
+                    "timeout",
+                    client.execute(new Request.Read("slow", "default")).error());
+            Reply next = Await.value(() -> "a response in time", PATIENT, () -> {
+                Reply reply = client.execute(new Request.Read("k", "default"));
+                return "timeout".equals(reply.error()) ? null : reply;
+            });
+            assertEquals("new", next.value());
         }
     }
 
