@@ -5,6 +5,7 @@ import dev.minos.system.Capability;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -22,7 +23,12 @@ public final class WorkloadListing {
             row(out, "mix:", Stream.concat(sorted(kind.operations(), name -> name), modal));
             row(out, "expect:", Stream.concat(sorted(kind.promises(), name -> name), modes));
             row(out, "levels:", sorted(kind.levels(), name -> name));
-            row(out, "settings:", sorted(kind.settings().entrySet(), one -> one.getKey() + ": " + one.getValue()));
+            row(
+                    out,
+                    "settings:",
+                    sorted(
+                            Set.copyOf(kind.settingKeys()),
+                            key -> key + ": " + kind.settings().getOrDefault(key, "unset")));
             row(out, "needs:", sorted(kind.needs(), Capability::name));
         }
         out.println();
