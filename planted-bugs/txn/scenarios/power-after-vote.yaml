@@ -1,18 +1,23 @@
 name: power-after-vote
-description: Shards lose power between their vote and their commit.
+description: A shard loses power after its vote, while the coordinator waits for the next shard.
 nodes: 3
 workload:
   kind: list-append
-  keys: 60
-  timeout: 1s
+  keys: 100
+  max-steps: 8
+  timeout: 3s
   clients:
-    - {count: 3, rate: 25, mix: {consistent-txn: 1}}
+    # Each group begins at n1, so that node coordinates all transactions.
+    - {count: 1, rate: 25, mix: {consistent-txn: 1}}
+    - {count: 1, rate: 25, mix: {consistent-txn: 1}}
+    - {count: 1, rate: 25, mix: {consistent-txn: 1}}
 warm-up: 1s
 plan:
-  - 0s +5s slow all 100ms
-  - '500ms +100ms on file fsync *.log after 20ms: unsync-drop all'
-  - 'then 400ms +100ms on file fsync *.log after 20ms: unsync-drop all'
-  - 'then 400ms +100ms on file fsync *.log after 20ms: unsync-drop all'
-  - 'then 400ms +100ms on file fsync *.log after 20ms: unsync-drop all'
+  - 0s +1s pause n3
+  - with 300ms +100ms unsync-drop n2
+  - then 1s +1s pause n3
+  - with 300ms +100ms unsync-drop n2
+  - then 1s +1s pause n3
+  - with 300ms +100ms unsync-drop n2
 quiet: 1s
 expect: {consistent: strict-serializable}
