@@ -193,6 +193,16 @@ class ProxyNetworkTest {
     }
 
     @Test
+    void aHalfClosedRequestThatWasNeverDeliveredEndsWithAnError() throws IOException {
+        network.impose(rule(new Trouble.Cut(), THERE));
+        try (Socket socket = connect("n1", "n2")) {
+            send(socket, "never");
+            socket.shutdownOutput();
+            assertThrows(SocketException.class, () -> socket.getInputStream().read());
+        }
+    }
+
+    @Test
     void theEndOfAConnectionDoesNotCrossACutLink() throws IOException {
         Network.Rule cut = rule(new Trouble.Cut(), THERE);
         try (Socket socket = connect("n1", "n2")) {

@@ -103,7 +103,8 @@ final class Connection implements SelectorLoop.Handler {
         if (!closed && key.isReadable()) {
             (fromClient ? there : back).readable();
             if (!closed && there.hasEnded() && serverKey == null) {
-                close();
+                // A client that has only half-closed would take an ordinary end for the server's response.
+                reset();
             }
         }
     }
@@ -112,6 +113,10 @@ final class Connection implements SelectorLoop.Handler {
     @Override
     public void broken(IOException why) {
         reset();
+    }
+
+    Pipe opposite(Pipe pipe) {
+        return pipe == there ? back : there;
     }
 
     /** The end of the stream has arrived at the sink of the pipe. */

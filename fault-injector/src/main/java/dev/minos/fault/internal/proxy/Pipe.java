@@ -38,6 +38,9 @@ final class Pipe {
     private boolean ended;
     private boolean delivered;
     private boolean sinkIsGone;
+    /** How the source ended its stream, once a write to it has failed. */
+    private End endOfGoneSource = End.NONE;
+
     private long timerNanos;
     private boolean timerIsSet;
 
@@ -86,7 +89,8 @@ final class Pipe {
             return;
         }
         if (count < 0) {
-            end(End.FIN);
+            // The kernel reports a reset only once. If a write got it, a read sees an ordinary end.
+            end(endOfGoneSource == End.RST ? End.RST : End.FIN);
         } else if (!sinkIsGone) {
             pass(bytes.flip());
         }
@@ -96,7 +100,21 @@ final class Pipe {
         ended = true;
         lastDueNanos = Math.max(lastDueNanos, link.dueNanos() + link.closeDelayNanos());
         held.add(new Chunk(lastDueNanos, null, how));
+        if (how == End.FIN && endOfGoneSource != End.NONE) {
+            held.add(new Chunk(lastDueNanos, null, End.RST));
+        }
         flush();
+    }
+
+    /** A write to the source has failed. Its reset follows what it had sent, even the end of its stream. */
+    void sourceIsGone(IOException why) {
+        // Linux returns EPIPE if a FIN preceded the reset. Java has only the text; in doubt, the stream was cut short.
+        endOfGoneSource = "Broken pipe".equals(why.getMessage()) ? End.FIN : End.RST;
+        if (ended) {
+            held.add(new Chunk(link.dueNanos(), null, End.RST));
+        }
+        // The other pipe is in the middle of a delivery.
+        wakeAt(System.nanoTime());
     }
 
     private void pass(ByteBuffer bytes) throws IOException {
@@ -115,7 +133,7 @@ final class Pipe {
     /** Delivers what is due and allowed, and arranges for the rest. */
     void flush() throws IOException {
         boolean sinkIsFull = false;
-        while (sink != null && !link.isBlocked() && !held.isEmpty() && !sinkIsFull) {
+        while (sink != null && !link.isBlocked() && !held.isEmpty() && !sinkIsFull && !connection.isClosed()) {
             Chunk next = held.element();
             if (next.dueNanos() - System.nanoTime() > 0) {
                 wakeAt(next.dueNanos());
@@ -125,7 +143,7 @@ final class Pipe {
             if (bytes == null) {
                 held.remove();
                 deliverEnd(next.end());
-                return;
+                continue;
             }
             int allowed = link.allowed(bytes.remaining());
             if (allowed == 0) {
@@ -139,6 +157,10 @@ final class Pipe {
             if (!bytes.hasRemaining()) {
                 held.poll();
             }
+        }
+        if (sinkIsFull && endOfGoneSource != End.NONE) {
+            // A reset does not wait for a receiver that is not reading.
+            connection.reset();
         }
         if (sink != null) {
             SelectorLoop.want(sink, SelectionKey.OP_WRITE, SelectorLoop.Want.when(sinkIsFull));
@@ -162,9 +184,17 @@ final class Pipe {
             return;
         }
         try {
-            link.spend(((SocketChannel) to.channel()).write(bytes));
+            SocketChannel channel = (SocketChannel) to.channel();
+            int first = 0;
+            if (connection.opposite(this).ended && bytes.remaining() > 1) {
+                // Only a second write tells a close from a half-close. The sender must not lose a message to find out.
+                first = channel.write(bytes.slice().limit(1));
+                bytes.position(bytes.position() + first);
+            }
+            link.spend(first + channel.write(bytes));
         } catch (IOException reset) {
             sinkIsGone(bytes);
+            connection.opposite(this).sourceIsGone(reset);
         }
     }
 
