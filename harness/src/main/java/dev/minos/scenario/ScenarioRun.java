@@ -65,6 +65,7 @@ public final class ScenarioRun {
     private @Nullable IOException unwritten;
     private Promises declared = Promises.DEFAULT;
     private List<Liveness.KeyOutage> outages = List.of();
+    private String silentLinks = "";
 
     /** Makes the cluster that a scenario needs, not yet started. */
     public interface Systems {
@@ -159,6 +160,7 @@ public final class ScenarioRun {
                 observed = execution.observe(machine);
             }
             outages = execution.outages();
+            silentLinks = execution.silentLinks();
             // The figures of a reused cluster include earlier scenarios.
             Optional<FigureSource> source =
                     ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
@@ -331,7 +333,8 @@ public final class ScenarioRun {
         return new RunRecord(
                 seen.and(Observations.of(List.of(), traffic.gaps(facts.scenario(), failsOver)))
                         .and(observed.machine().during(observed.begunNanos(), observed.endNanos()))
-                        .and(new Observations(List.of(), List.of(), List.of(), false, stopped)),
+                        .and(new Observations(List.of(), List.of(), List.of(), false, stopped))
+                        .and(silence(observed, seen)),
                 observed.lostWrites(),
                 observed.online(),
                 traffic.whole().values().stream()
@@ -340,6 +343,14 @@ public final class ScenarioRun {
                 traffic.windows(),
                 observed.unexplained(),
                 conditions);
+    }
+
+    /** Links also fall silent in a healthy cluster, after a failover, so they are named only where they may be the cause. */
+    private Observations silence(Observed observed, Observations seen) {
+        Set<Clause.Kind> symptoms = Set.of(Clause.Kind.DIVERGED, Clause.Kind.NO_RECOVERY, Clause.Kind.STALL);
+        boolean matters = !observed.lostWrites().isEmpty()
+                || seen.reasons().stream().map(Clause::kind).anyMatch(symptoms::contains);
+        return new Observations(List.of(), List.of(), List.of(), false, matters ? silentLinks : "");
     }
 
     /** Times in which the cluster should have gone on and did not. */

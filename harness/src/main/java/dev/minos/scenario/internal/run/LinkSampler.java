@@ -31,6 +31,7 @@ final class LinkSampler implements AutoCloseable {
     private final LongSupplier nanos;
     private final SampleFile out;
     private final Thread thread;
+    private final SilentLinks silent;
     /** The first count of each link; not zero on a cluster that earlier scenarios have used. */
     private final Map<Link, Long> initial = new TreeMap<>();
 
@@ -41,6 +42,7 @@ final class LinkSampler implements AutoCloseable {
         this.links = links;
         this.nanos = nanos;
         this.out = out;
+        silent = new SilentLinks(links);
         thread = Threads.daemon("links", this::watch);
     }
 
@@ -54,6 +56,10 @@ final class LinkSampler implements AutoCloseable {
     /** Bytes by link as they were last counted; empty before that, or where the network does not count. */
     Map<Link, Long> latest() {
         return latest;
+    }
+
+    SilentLinks silent() {
+        return silent;
     }
 
     private void watch() {
@@ -77,6 +83,7 @@ final class LinkSampler implements AutoCloseable {
             bytes.put(link, Math.max(0, count - initial.computeIfAbsent(link, first -> count)));
         }
         latest = Collections.unmodifiableMap(bytes);
+        silent.sample(now, bytes);
         ObjectNode line = RunJson.object().put("time", now);
         ObjectNode counts = line.putObject("bytes");
         bytes.forEach((link, count) -> counts.put(link.toString(), count));

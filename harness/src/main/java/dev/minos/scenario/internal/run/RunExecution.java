@@ -75,6 +75,7 @@ public final class RunExecution {
     private final KeyOutages outages;
     private volatile @Nullable Injector activeInjector;
     private @Nullable Saturation saturation;
+    private String silentLinks = "";
     private long begunNanos;
 
     public RunExecution(RunFacts run, SystemUnderTest system, RunState state, RunDisplays displays) {
@@ -128,6 +129,7 @@ public final class RunExecution {
                 Progress progress = displays.progress(new RunDisplays.ProgressSources(
                         sampler::leader, timeline::inForce, () -> tally == null ? null : checks.progress(tally)))) {
             follow(faults, sampler);
+            faults.onEntry(links.silent()::fault);
             displays.show(new LiveRun(
                     system.nodes(),
                     system.cluster().network(),
@@ -156,6 +158,7 @@ public final class RunExecution {
             }
             Observations found = new RunObservations(run, system, state, conditions, supervisor, complaints, timeline)
                     .collect(end.troubles(), end.findings().observations());
+            silentLinks = links.silent().remark();
             OnlineResult online = checks.finish(end.allStopped());
             History history =
                     tally == null ? recorder.snapshot() : History.builder().build();
@@ -188,6 +191,11 @@ public final class RunExecution {
 
     public List<Liveness.KeyOutage> outages() {
         return outages.all();
+    }
+
+    /** A sentence on the links that carried nothing after they were healed; may be empty. */
+    public String silentLinks() {
+        return silentLinks;
     }
 
     private void heal() {
