@@ -105,7 +105,12 @@ processes:
 url: jdbc:postgresql://{sql}/postgres
 properties: {user: minos, sslmode: disable}
 status: {leads: SELECT NOT pg_is_in_recovery()}
-setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text)
+setup:
+  - CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text)
+  # A delete writes NULL, which the table of the other PostgreSQL files forbids. Only its owner may alter a table.
+  - >-
+    DO $$ BEGIN IF (SELECT attnotnull FROM pg_attribute WHERE attrelid = 'minos'::regclass AND attname = 'v')
+    THEN ALTER TABLE minos ALTER v DROP NOT NULL; END IF; END $$
 
 modes:
   # A primary serves until Patroni demotes it, which after a pause is later than its successor's promotion. So even in

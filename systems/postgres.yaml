@@ -47,7 +47,7 @@ command:
 url: jdbc:postgresql://{sql}/postgres
 properties: {user: minos, sslmode: disable}
 status: {leads: SELECT NOT pg_is_in_recovery()}
-setup: CREATE TABLE IF NOT EXISTS minos (k text PRIMARY KEY, v text NOT NULL)
+setup: CREATE TABLE IF NOT EXISTS minos (k text COLLATE "C" PRIMARY KEY, v text NOT NULL)
 
 modes:
   # On a single server, a snapshot includes all that committed before it was taken, which adds the real-time order.
@@ -66,7 +66,10 @@ requests:
   write: *write
   cas: UPDATE minos SET v = {value} WHERE k = {key} AND v = {expected}
   delete: DELETE FROM minos WHERE k = {key}
-  range: SELECT k, v FROM minos WHERE k >= {prefix} AND k < {end} AND k > {after} ORDER BY k LIMIT {limit}
+  # "C" is byte order. The table may exist already, with the database's collation.
+  range: >-
+    SELECT k, v FROM minos WHERE k COLLATE "C" >= {prefix} AND k COLLATE "C" < {end} AND k COLLATE "C" > {after}
+    ORDER BY k COLLATE "C" LIMIT {limit}
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']

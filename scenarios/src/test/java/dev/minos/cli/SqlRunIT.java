@@ -57,6 +57,20 @@ final class SqlRunIT {
         assertFound("mine.yaml:\\d+: After this serializable transaction, the reads must return", output);
     }
 
+    @Test
+    void scansOfPostgresAreInByteOrderWhateverTheCollationOfTheTable() throws IOException, InterruptedException {
+        String text = installed("postgres").text();
+        String linguistic = text.replaceFirst("\nsetup: ", """
+
+                setup:
+                  - CREATE COLLATION words (provider = icu, locale = 'en-US-u-ka-shifted')
+                  - CREATE TABLE minos (k text COLLATE words PRIMARY KEY, v text NOT NULL)
+                  -\s""");
+        assertFound("COLLATE words", linguistic);
+        Path file = Files.writeString(directory.resolve("mine.yaml"), linguistic);
+        assertFound("healthy +linearizable", run(ExitCode.AS_EXPECTED, file.toString(), "healthy"));
+    }
+
     private static SystemDescription installed(String name) {
         SystemDescription system = ShippedSystems.named(name).orElseThrow();
         assumeTrue(system.isInstalled(), system::obstacle);

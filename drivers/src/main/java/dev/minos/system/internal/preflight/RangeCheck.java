@@ -69,7 +69,8 @@ record RangeCheck(Session session, Observer observer) {
             return "did not succeed. " + Session.advice(scan);
         }
         if (!Exchange.text(page).equals(Exchange.text(expected))) {
-            return "must return " + Exchange.text(expected) + ". Check its bounds, its limit and 'items'.";
+            return "must return " + Exchange.text(expected) + ". Check its bounds, its limit and 'items'."
+                    + " Keys must compare as bytes, which in SQL needs a binary collation.";
         }
         long moment = scan.reply().version();
         for (int i = 0; i < page.items().size() && moment >= 0; i++) {
