@@ -181,6 +181,11 @@ final class DataProperties {
         }
 
         private synchronized Reply serve(Request request) {
+            if (request instanceof Request.Page
+                    && request.key().isEmpty()
+                    && data.events.toString().length() > 50_000) {
+                return Reply.fail("the response is too large", null);
+            }
             int bytes = request instanceof Transaction txn
                     ? txn.valueSize().most()
                     : request instanceof Request.Write write ? write.value().length() : 0;

@@ -126,7 +126,9 @@ record FinalReads(ClientContext context, ClientLog log) {
     List<Clause> compareReplicas() throws InterruptedException {
         WorkloadState all = new OpaqueState(List.of("all keys"), (key, mode) -> RangeState.scan("", mode), "");
         Set<Capability> offered = context.system().capabilities();
-        return offered.contains(Capability.RANGE) && !offered.contains(Capability.SHARDED)
+        // A scan of large values may exceed the store's largest response. Their replicas are compared key by key.
+        boolean isPadded = context.workload().kind().valueSize().pads();
+        return !isPadded && offered.contains(Capability.RANGE) && !offered.contains(Capability.SHARDED)
                 ? new ReadBack(context, all, Scope.REPLICAS, log)
                         .run(ReadBack.READING)
                         .late(context.settleWithin())

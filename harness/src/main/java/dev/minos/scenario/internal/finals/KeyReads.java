@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -138,7 +139,8 @@ final class KeyReads {
         }
         Operation last = lost.get(lost.size() - 1);
         String instead = in(strongestMode()).values().stream()
-                .map(response -> state.describe(key, response.value))
+                .map(response ->
+                        ValueSize.damageIn(response.value).orElseGet(() -> state.describe(key, response.value)))
                 .distinct()
                 .collect(Collectors.joining(" or "));
         return new LostWrites.Key(

@@ -100,7 +100,7 @@ final class RoundTrip implements AutoCloseable {
                 // A client that stores numbers may ignore the size.
                 return size.pads() && expected.equals(reply.result()) ? Result.REFUSED : Result.INTACT;
             }
-            if (String.valueOf(found).contains(ValueSize.DAMAGED)) {
+            if (ValueSize.damageIn(found).isPresent()) {
                 return Result.DAMAGED;
             }
             Thread.sleep(20);

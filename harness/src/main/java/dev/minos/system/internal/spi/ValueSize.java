@@ -2,9 +2,11 @@ package dev.minos.system.internal.spi;
 
 import dev.minos.yaml.YamlMap;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The range of sizes, in bytes, to which values are padded. A padded value is {@code Z}, its size, {@code Z}, the value,
@@ -27,6 +29,7 @@ public record ValueSize(int least, int most) {
     private static final int SHOWN = 20;
     private static final String ALPHABET = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXY";
     private static final Pattern SIZE = Pattern.compile("(\\d{1,10}) ?(B|KiB|MiB|GiB|)");
+    private static final Pattern DAMAGE = Pattern.compile(DAMAGED + ".*? bytes");
     private static final Pattern PADDED = Pattern.compile("Z(\\d{1,7})Z(.*)Z", Pattern.DOTALL);
 
     /** Reads a size or a range; {@link #NONE} if the key is absent. */
@@ -95,6 +98,11 @@ public record ValueSize(int least, int most) {
 
     private static String damaged(String value, String how) {
         return DAMAGED + value.substring(0, Math.min(SHOWN, value.length())).replaceAll("[^!-~]|_", "?") + ": " + how;
+    }
+
+    /** The first description of damage in the result of a read, however it is nested. */
+    public static Optional<String> damageIn(@Nullable Object result) {
+        return DAMAGE.matcher(String.valueOf(result)).results().findFirst().map(found -> "the " + found.group());
     }
 
     /** As {@link #read} takes it. */

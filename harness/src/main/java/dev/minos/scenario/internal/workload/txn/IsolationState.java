@@ -7,7 +7,6 @@ import dev.minos.history.Values;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.WorkloadState;
-import dev.minos.scenario.internal.claim.ValueText;
 import dev.minos.scenario.internal.state.Recorded;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.LossProof;
@@ -94,13 +93,6 @@ final class IsolationState implements WorkloadState {
 
     @Override
     public String describe(String key, @Nullable Object value) {
-        Object damaged = Recorded.elements(value)
-                .filter(String.class::isInstance)
-                .findFirst()
-                .orElse(null);
-        if (damaged != null) {
-            return ValueText.of(damaged) + " in " + key;
-        }
         return (value == null ? "no value" : ofLists ? "a list without its element" : "the older value " + value)
                 + " in " + key;
     }
