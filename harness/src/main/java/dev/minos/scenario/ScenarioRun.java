@@ -17,10 +17,12 @@ import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
+import dev.minos.scenario.internal.reuse.Companion;
 import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
+import dev.minos.scenario.internal.run.RunPart;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
@@ -39,6 +41,7 @@ import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScenarioRun {
     private RunFacts facts;
-    private final RunState state = new RunState();
+    private final RunState state;
     private RunConditions conditions = RunConditions.NONE;
     private Liveness.@Nullable Rule liveness;
     private @Nullable String latencyWarning;
@@ -127,7 +130,15 @@ public final class ScenarioRun {
         long originNanos = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - originNanos;
         this.facts = new RunFacts(scenario, setup, directory, Instant.now(), clock);
+        this.state = new RunState();
         state.runAt(scenario.load());
+    }
+
+    private ScenarioRun(Companion companion, ScenarioRun episode) {
+        RunFacts shared = episode.facts;
+        this.facts = new RunFacts(
+                companion.scenario(), shared.setup(), companion.directory(), shared.started(), shared.clock());
+        this.state = new RunState(episode.state);
     }
 
     public void interrupt() {
@@ -139,53 +150,84 @@ public final class ScenarioRun {
      * the cluster, which has not been started then, cannot support the scenario.
      */
     public RunResult run() throws IOException, InterruptedException, CannotInjectException {
-        Observed observed;
-        RunDirectory directory = facts.directory();
+        return run(List.of()).get(0);
+    }
+
+    /** Not API: the same on a leased cluster that expects these companions, whose results follow this scenario's. */
+    public List<RunResult> run(List<Companion> companions)
+            throws IOException, InterruptedException, CannotInjectException {
+        List<ScenarioRun> runs = new ArrayList<>(List.of(this));
+        companions.forEach(companion -> runs.add(new ScenarioRun(companion, this)));
+        List<Observed> observed;
         Optional<ClusterLease> lease;
-        try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), directory)) {
+        try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), facts.directory())) {
             lease = ClusterLease.of(system);
-            List<String> earlier = lease.map(ClusterLease::earlier).orElse(List.of()).stream()
-                    .map(Scenario::name)
-                    .toList();
-            facts = facts.on(system);
-            declared = Promises.of(system.capabilities(), Set.of());
-            liveness = Liveness.Rule.of(facts.scenario(), system);
-            AtomicFiles.write(directory.scenario(), ScenarioYaml.text(facts.scenario()));
-            if (!facts.setup().drawn()) {
-                requireBearable(system.cluster());
+            List<RunPart> parts = new ArrayList<>();
+            for (int i = 0; i < runs.size(); i++) {
+                parts.add(runs.get(i)
+                        .prepare(
+                                i == 0
+                                        ? system
+                                        : lease.orElseThrow().companions().get(i - 1)));
             }
-            RunJson.describe(facts, system, state.pace(), 0, 0, 0);
-            RunExecution execution = new RunExecution(facts, system, state, new Displays());
+            RunExecution execution = new RunExecution(parts, new Displays());
             try (MachineLoad machine = MachineLoad.of(system, facts.clock())) {
                 observed = execution.observe(machine);
             }
-            outages = execution.outages();
-            silentLinks = execution.silentLinks();
-            // The figures of a reused cluster include earlier scenarios.
-            Optional<FigureSource> source =
-                    ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
-            History history = observed.history();
-            latencyWarning = source.map(FigureSource::latencyWarning).orElse(null);
-            conditions = new RunConditions(
-                    execution.saturation(),
-                    earlier,
-                    source.map(one -> one.figures(history)).orElse(Map.of()),
-                    execution.reached(history));
-            written(() -> RunJson.describe(
-                    facts,
-                    system,
-                    state.pace(),
-                    observed.begunNanos(),
-                    observed.endNanos(),
-                    facts.clock().getAsLong() / 1_000_000));
+            for (int i = 0; i < runs.size(); i++) {
+                runs.get(i).outages = execution.outages(i);
+                runs.get(i).describe(parts.get(i).system(), execution, observed.get(i));
+            }
         }
         state.enter("judging");
-        RunResult result = conclude(observed);
-        written(() -> AtomicFiles.write(directory.verdict(), RunJson.verdict(result)));
-        if (result.conclusion() == Conclusion.EXPECTED && lease.isEmpty()) {
-            directory.forgetData();
+        companions.forEach(companion -> written(() -> companion.copyClusterFiles(facts.directory())));
+        List<RunResult> results = new ArrayList<>();
+        for (ScenarioRun run : runs) {
+            RunResult result = run.conclude(observed.get(results.size()));
+            written(() -> AtomicFiles.write(run.facts.directory().verdict(), RunJson.verdict(result)));
+            results.add(result);
         }
-        return result;
+        if (results.get(0).conclusion() == Conclusion.EXPECTED && lease.isEmpty()) {
+            facts.directory().forgetData();
+        }
+        return results;
+    }
+
+    private RunPart prepare(SystemUnderTest system) throws IOException, CannotInjectException {
+        facts = facts.on(system);
+        declared = Promises.of(system.capabilities(), Set.of());
+        liveness = Liveness.Rule.of(facts.scenario(), system);
+        AtomicFiles.write(facts.directory().scenario(), ScenarioYaml.text(facts.scenario()));
+        if (!facts.setup().drawn()) {
+            requireBearable(system.cluster());
+        }
+        RunJson.describe(facts, system, state.pace(), 0, 0, 0);
+        return new RunPart(facts, system, state);
+    }
+
+    /** Notes the conditions of the run while its cluster still exists. */
+    private void describe(SystemUnderTest system, RunExecution execution, Observed observed) {
+        List<String> earlier = ClusterLease.of(system).map(ClusterLease::earlier).orElse(List.of()).stream()
+                .map(Scenario::name)
+                .toList();
+        // The figures of a reused cluster include earlier scenarios.
+        Optional<FigureSource> source =
+                ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
+        History history = observed.history();
+        silentLinks = execution.silentLinks();
+        latencyWarning = source.map(FigureSource::latencyWarning).orElse(null);
+        conditions = new RunConditions(
+                execution.saturation(),
+                earlier,
+                source.map(one -> one.figures(history)).orElse(Map.of()),
+                execution.reached(facts.scenario().workload().kind(), history));
+        written(() -> RunJson.describe(
+                facts,
+                system,
+                state.pace(),
+                observed.begunNanos(),
+                observed.endNanos(),
+                facts.clock().getAsLong() / 1_000_000));
     }
 
     private final class Displays implements RunDisplays {

@@ -18,16 +18,31 @@ public final class RunState {
     private final LongAdder operations = new LongAdder();
     private final long createdNanos = System.nanoTime();
     private final Meter meter = new Meter();
-    private volatile Pace pace = new Pace(null);
+    private final Shared shared;
     private volatile LongSupplier clock = System::nanoTime;
     private volatile @Nullable RunningTally tally;
     private volatile boolean clientsShallStop;
-    private volatile boolean interrupted;
     private volatile boolean enough;
     private volatile boolean failed;
     private volatile String phase = "starting";
     private volatile long begunNanos;
     private volatile Listener listener = (operation, node, reply, tookNanos) -> {};
+
+    /** What the workloads that run under the same faults have in common. */
+    private static final class Shared {
+        private volatile Pace pace = new Pace(null);
+        private volatile boolean interrupted;
+        private volatile boolean enough;
+    }
+
+    public RunState() {
+        shared = new Shared();
+    }
+
+    /** The state of a workload that has the pace of another, and ends with it. */
+    public RunState(RunState other) {
+        shared = other.shared;
+    }
 
     /** Gets each operation as it completes, on its client's thread. */
     public interface Listener {
@@ -65,11 +80,11 @@ public final class RunState {
 
     /** To be called before the clients start. */
     public void runAt(@Nullable Load load) {
-        pace = new Pace(load);
+        shared.pace = new Pace(load);
     }
 
     public Pace pace() {
-        return pace;
+        return shared.pace;
     }
 
     public Meter meter() {
@@ -94,16 +109,21 @@ public final class RunState {
         if (follower != null) {
             follower.interrupt(clock.getAsLong());
         }
-        interrupted = true;
+        shared.interrupted = true;
     }
 
     public boolean interrupted() {
-        return interrupted;
+        return shared.interrupted;
     }
 
     /** What the run was to find has been seen: heal, let the cluster recover, judge. */
     public void enough() {
         enough = true;
+        shared.enough = true;
+    }
+
+    public boolean isEndedByAnother() {
+        return shared.enough && !enough;
     }
 
     /** A required guarantee is violated: nothing that the final checks find can change the outcome. */
@@ -117,16 +137,16 @@ public final class RunState {
 
     /** Whether nothing more is to be broken, nor anything waited for. */
     public boolean ending() {
-        return interrupted || enough;
+        return shared.interrupted || shared.enough;
     }
 
     /** Whether somebody wants the run to end, or says so in a moment. */
     public boolean interruptedSoon() throws InterruptedException {
         long deadline = System.nanoTime() + SIGNAL_PATIENCE.toNanos();
-        while (!interrupted && System.nanoTime() < deadline) {
+        while (!shared.interrupted && System.nanoTime() < deadline) {
             Thread.sleep(10);
         }
-        return interrupted;
+        return shared.interrupted;
     }
 
     /** A signal that ends the testbed ends its nodes, too: what is wrong then is nobody's fault. */

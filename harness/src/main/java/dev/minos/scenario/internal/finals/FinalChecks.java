@@ -43,12 +43,29 @@ public record FinalChecks(
     /** What the final checks add to the verdict. */
     public record Findings(Observations observations, LostWrites lost) {}
 
+    /** The one wait for the nodes, whose result all workloads of a run share. Safe for use by many threads. */
+    public static final class Recovery {
+        private final FinalChecks waiting;
+        private @Nullable Results ready;
+
+        public Recovery(FinalChecks waiting) {
+            this.waiting = waiting;
+        }
+
+        private synchronized Results await() throws IOException, InterruptedException {
+            if (ready == null) {
+                ready = waiting.awaitNodes();
+            }
+            return ready;
+        }
+    }
+
     private interface Step {
         Results make(Results earlier) throws IOException, InterruptedException;
     }
 
     /** The used keys are written after the reads, to hide no loss, and not after a loss, which may explain a refusal. */
-    private List<Step> steps(Clients clients) {
+    private List<Step> steps(Clients clients, Recovery recovery) {
         History ofClients = context.history();
         UsedKeys used = new UsedKeys(context, ofClients);
         Predicate<Results> isReady = earlier -> earlier.has(READY, Status.PASSED);
@@ -57,7 +74,7 @@ public record FinalChecks(
         Predicate<Results> isWorthReading =
                 earlier -> !(facts.scenario().generated() && context.state().hasFailed());
         List<Step> steps = new ArrayList<>(List.of(
-                earlier -> recover(),
+                earlier -> recover(recovery),
                 when(isReady, earlier -> new FinalWrites(context).check()),
                 when(isReady, earlier -> context.finish(clients)),
                 when(
@@ -74,13 +91,17 @@ public record FinalChecks(
         return earlier -> isDue.test(earlier) ? step.make(earlier) : Results.NONE;
     }
 
-    public Findings run(Clients clients) throws IOException, InterruptedException {
+    Findings run(Clients clients) throws IOException, InterruptedException {
+        return run(clients, new Recovery(this));
+    }
+
+    public Findings run(Clients clients, Recovery recovery) throws IOException, InterruptedException {
         long fromNanos = facts.clock().getAsLong();
         long toNanos = fromNanos;
         Results all = Results.NONE;
         List<String> thrown = List.of();
         try {
-            for (Step step : steps(clients)) {
+            for (Step step : steps(clients, recovery)) {
                 boolean hadTime = !context.isDecided();
                 Results own = step.make(all).without(one -> !hadTime && isMissedDeadline(one));
                 if (own.all().stream().anyMatch(FinalChecks::isMissedDeadline)) {
@@ -167,9 +188,9 @@ public record FinalChecks(
                                 .toList());
     }
 
-    private Results recover() throws IOException, InterruptedException {
+    private Results recover(Recovery recovery) throws IOException, InterruptedException {
         context.state().enter("recovering");
-        Results ready = awaitNodes();
+        Results ready = recovery.await();
         context.state().enter("final reads");
         return ready;
     }

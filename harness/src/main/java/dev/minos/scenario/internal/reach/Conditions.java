@@ -10,6 +10,7 @@ import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.verdict.FaultTimeline.Span;
 import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.system.Capability;
@@ -302,7 +303,7 @@ public final class Conditions {
                 : dispensable.isEmpty() ? "the system reports no leader" : "writes went on without one";
     }
 
-    public Reached reached(History history) {
+    public Reached reached(WorkloadKind workload, History history) {
         Map<String, Long> counts = new HashMap<>();
         Map<String, String> notObserved = new HashMap<>();
         for (Kind kind : Kind.values()) {
@@ -314,7 +315,6 @@ public final class Conditions {
                 notObserved.put(kind.text(), obstacle);
             }
         }
-        return new Reached(
-                counts, scenario.workload().kind().isOfRegisters() ? Vacuity.readBack(history) : 0, notObserved);
+        return new Reached(counts, workload.isOfRegisters() ? Vacuity.readBack(history) : 0, notObserved);
     }
 }

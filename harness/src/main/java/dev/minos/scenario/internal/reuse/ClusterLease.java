@@ -13,6 +13,7 @@ import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class ClusterLease extends ForwardingSystem {
     /** Where this scenario's changes begin. The cluster may have compacted those of earlier scenarios. */
     private volatile String firstCursor = ALL_CHANGES;
 
+    private final List<ClusterLease> companions = new ArrayList<>();
+    private boolean isAlone = true;
     private boolean hasStarted;
     private boolean hasFinished;
 
@@ -47,6 +50,7 @@ public final class ClusterLease extends ForwardingSystem {
             Map<String, LogSplitter> logs,
             Scenario scenario,
             List<Scenario> earlier,
+            int keySpace,
             @Nullable SettledKeys settled) {
         super(system);
         this.whole = system;
@@ -54,7 +58,7 @@ public final class ClusterLease extends ForwardingSystem {
         logs.forEach((node, log) -> logStarts.put(node, log.assigned()));
         this.scenario = scenario;
         this.earlier = List.copyOf(earlier);
-        this.keys = new KeySpace(earlier.size() + 1, ReusePolicy.hasNumericKeys(scenario));
+        this.keys = new KeySpace(keySpace, ReusePolicy.hasNumericKeys(scenario));
         this.unexplainedBefore = system.unexplained();
         this.settled = settled;
     }
@@ -69,6 +73,18 @@ public final class ClusterLease extends ForwardingSystem {
         return earlier;
     }
 
+    /** To be called before the start. */
+    void add(ClusterLease companion) {
+        companions.add(companion);
+        isAlone = false;
+        companion.isAlone = false;
+    }
+
+    /** The leases of the scenario's {@linkplain Companion companions}, in order. They start with this one. */
+    public List<ClusterLease> companions() {
+        return List.copyOf(companions);
+    }
+
     /** Where this scenario's part begins in the file that the node writes. */
     public long logStart(String node) {
         return logStarts.getOrDefault(node, 0L);
@@ -78,9 +94,11 @@ public final class ClusterLease extends ForwardingSystem {
     public void start(Duration patience) throws IOException, InterruptedException {
         if (earlier.isEmpty()) {
             super.start(patience);
-        } else if (ReusePolicy.watches(scenario)) {
+        } else if (ReusePolicy.watches(scenario)
+                || companions.stream().anyMatch(one -> ReusePolicy.watches(one.scenario))) {
             firstCursor = currentCursor(whole)
                     .orElseThrow(() -> new IOException("No node of the reused cluster reports its latest change."));
+            companions.forEach(companion -> companion.firstCursor = firstCursor);
         }
         hasStarted = true;
     }
@@ -111,6 +129,12 @@ public final class ClusterLease extends ForwardingSystem {
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
         String from = cursor.equals(ALL_CHANGES) ? firstCursor : cursor;
         return keys.of(super.watch(node, keys.stored(prefix), from, patience));
+    }
+
+    /** The changes of other workloads may displace any of this one's. */
+    @Override
+    public long watchHistory() {
+        return isAlone ? super.watchHistory() : 0;
     }
 
     /** Only those since the lease began. */
@@ -159,7 +183,7 @@ public final class ClusterLease extends ForwardingSystem {
     }
 
     boolean hasFinished() {
-        return hasFinished;
+        return hasFinished && companions.stream().allMatch(ClusterLease::hasFinished);
     }
 
     @Override

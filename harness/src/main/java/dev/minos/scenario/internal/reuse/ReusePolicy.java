@@ -4,6 +4,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Remains;
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.Capability;
@@ -70,6 +71,16 @@ public final class ReusePolicy {
                 // A store may remember the latest time that it has seen, and locks would expire by that.
                 && !(kind(next).needs().contains(Capability.TTL)
                         && earlier.stream().anyMatch(one -> one.needs().contains(Need.CLOCK)));
+    }
+
+    /** Its keys must take a prefix, and neither its end nor its success may depend on showing a violation. */
+    static boolean canAccompany(Scenario scenario) {
+        return kind(scenario).takesFreshKeys()
+                && !hasNumericKeys(scenario)
+                && !scenario.timing().endless()
+                && scenario.until() == null
+                && scenario.workload().modes().stream()
+                        .noneMatch(mode -> scenario.expected(mode) == Expectation.VIOLATION);
     }
 
     /** A Maelstrom program is started for one task, and with the guarantee that it claims. */

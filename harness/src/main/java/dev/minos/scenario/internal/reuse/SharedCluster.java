@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -59,6 +60,8 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
     private @Nullable Running running;
     private @Nullable Use last;
     private boolean lastPassed;
+    private List<Companion> companions = List.of();
+    private int keySpaces;
 
     private record Running(SystemUnderTest system, RunDirectory home) {}
 
@@ -84,13 +87,23 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
                 seed, setup.suite(), setup.command(), this, setup.display(), setup.watcher(), setup.drawn());
     }
 
+    /** The next scenario has these companions. */
+    void expect(List<Companion> next) {
+        companions = List.copyOf(next);
+        // The first key space has no prefix, so its scans would show the keys of the others.
+        keySpaces = Math.max(keySpaces, next.isEmpty() ? 0 : 1);
+    }
+
     /** The cluster for one scenario; the first call makes it. */
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
         lastPassed = false;
         Running cluster = running == null ? create(scenario, directory) : running;
         running = cluster;
-        ClusterLease lease = new ClusterLease(cluster.system, logs, scenario, scenarios, settled);
+        ClusterLease lease = new ClusterLease(cluster.system, logs, scenario, scenarios, ++keySpaces, settled);
+        for (Companion companion : companions) {
+            lease.add(new ClusterLease(cluster.system, logs, companion.scenario(), scenarios, ++keySpaces, null));
+        }
         scenarios.add(scenario);
         last = new Use(lease, directory);
         if (!directory.equals(cluster.home)) {
@@ -142,17 +155,21 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         return logs.values().stream().mapToLong(LogSplitter::assigned).sum();
     }
 
-    /** The scenario of the last lease has ended. An episode that only proved too little leaves a usable cluster. */
+    /** The scenario of the last lease has ended, in a suite. */
     public void ended(RunResult result) {
-        if (ownHome == null) {
-            passed(result.conclusion() == Conclusion.EXPECTED);
-            return;
-        }
-        passed(last != null
-                && last.lease.hasFinished()
-                && Set.of(Cause.NONE, Cause.INCONCLUSIVE, Cause.VIOLATION_NOT_SHOWN)
-                        .contains(result.cause())
-                && result.lostWrites().isEmpty());
+        passed(result.conclusion() == Conclusion.EXPECTED);
+    }
+
+    /** An episode and its companions have ended. Those that only proved too little leave a usable cluster. */
+    void ended(List<RunResult> results) {
+        ClusterLease lease = Objects.requireNonNull(last).lease;
+        Set<Cause> harmless = Set.of(Cause.NONE, Cause.INCONCLUSIVE, Cause.VIOLATION_NOT_SHOWN);
+        Optional<RunResult> failed = results.stream()
+                .filter(result -> !harmless.contains(result.cause())
+                        || !result.lostWrites().isEmpty())
+                .findFirst();
+        failed.ifPresent(result -> last = new Use(lease, new RunDirectory(result.directory())));
+        passed(failed.isEmpty() && lease.hasFinished());
     }
 
     void passed(boolean passed) {

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.reuse;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Trees;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -62,12 +64,28 @@ public final class WarmCluster implements AutoCloseable {
      */
     public RunResult run(Scenario episode, Path runDirectory)
             throws IOException, InterruptedException, CannotInjectException {
+        return run(episode, List.of(), runDirectory).get(0);
+    }
+
+    /**
+     * Runs an episode with further workloads under the same faults. Each has its own keys, clients, final checks and
+     * verdict, and a run directory beside the episode's. If one ends the run early, the others cannot pass. The nodes'
+     * data goes to the first that leaves the cluster in doubt.
+     *
+     * @param companions the episode with other workloads and expectations; they get its seed
+     * @return the episode's result, then those of the companions
+     * @throws IllegalArgumentException if a companion has other faults, or {@link #canAccompany} rejects it or the episode
+     */
+    public List<RunResult> run(Scenario episode, List<Scenario> companions, Path runDirectory)
+            throws IOException, InterruptedException, CannotInjectException {
         String obstacle = setup.systems().obstacle(episode.needs());
         if (obstacle != null) {
             throw new CannotInjectException(obstacle);
         }
         long seed = episode.seedOr(setup.seed());
-        SharedCluster shared = clusterFor(episode);
+        List<Companion> beside = beside(episode.withSeed(seed), companions, runDirectory);
+        SharedCluster shared = clusterFor(episode, companions);
+        shared.expect(beside);
         earlier = shared.scenarios();
         shared.passed(false);
         try (Closeable unlessPassed = () -> discardUnlessPassed(shared)) {
@@ -79,12 +97,38 @@ public final class WarmCluster implements AutoCloseable {
             if (interrupted) {
                 run.interrupt();
             }
-            RunResult result = run.run();
-            shared.ended(result);
-            return result;
+            List<RunResult> results = run.run(beside);
+            shared.ended(results);
+            return results;
         } finally {
             current = null;
         }
+    }
+
+    /** Whether a scenario can run at the same time as others, as their episode or as a companion. */
+    public static boolean canAccompany(Scenario companion) {
+        return ReusePolicy.canAccompany(companion);
+    }
+
+    private static List<Companion> beside(Scenario episode, List<Scenario> scenarios, Path directory)
+            throws IOException {
+        List<Companion> companions = new ArrayList<>();
+        for (Scenario scenario : scenarios) {
+            String workload = scenario.workload().kind().word();
+            if (!canAccompany(episode)
+                    || !canAccompany(scenario)
+                    || scenario.nodes() != episode.nodes()
+                    || !scenario.faults().equals(episode.faults())) {
+                throw new IllegalArgumentException(
+                        "the workload '" + workload + "' cannot accompany " + episode.name());
+            }
+            Path own =
+                    directory.resolveSibling(directory.getFileName() + "-" + (companions.size() + 1) + "-" + workload);
+            Trees.remove(own);
+            companions.add(
+                    new Companion(scenario.withSeed(episode.seed()), new RunDirectory(Files.createDirectories(own))));
+        }
+        return companions;
     }
 
     /** The next cluster that starts can take these faults too, so that it need not be replaced for them. */
@@ -98,11 +142,13 @@ public final class WarmCluster implements AutoCloseable {
         }
     }
 
-    private SharedCluster clusterFor(Scenario episode) throws IOException {
+    private SharedCluster clusterFor(Scenario episode, List<Scenario> companions) throws IOException {
         SharedCluster shared = cluster;
         SystemUnderTest system = shared == null ? null : shared.system();
         List<Fault> kept = expected;
-        if (shared != null && system != null && isUsable(shared, system, episode)) {
+        List<Scenario> all =
+                Stream.concat(Stream.of(episode), companions.stream()).toList();
+        if (shared != null && system != null && isUsable(shared, system, all)) {
             List<Fault> unsupported = ReusePolicy.unsupported(system, equipment, episode);
             if (unsupported.isEmpty()) {
                 return shared;
@@ -120,9 +166,9 @@ public final class WarmCluster implements AutoCloseable {
         return cluster;
     }
 
-    private static boolean isUsable(SharedCluster shared, SystemUnderTest system, Scenario episode) {
+    private static boolean isUsable(SharedCluster shared, SystemUnderTest system, List<Scenario> next) {
         List<Scenario> before = shared.scenarios();
-        if (!ReusePolicy.canFollow(before, episode) || !ReusePolicy.seesEvents(system, episode)) {
+        if (!next.stream().allMatch(one -> ReusePolicy.canFollow(before, one) && ReusePolicy.seesEvents(system, one))) {
             return false;
         }
         // A node that crashed after the last episode is a finding, which this episode reports.
@@ -132,7 +178,7 @@ public final class WarmCluster implements AutoCloseable {
         return before.size() < MAX_EPISODES
                 && shared.logBytes() < MAX_LOG_BYTES
                 && shared.problem() == null
-                && (!ReusePolicy.watches(episode)
+                && (next.stream().noneMatch(ReusePolicy::watches)
                         || ClusterLease.currentCursor(system).isPresent());
     }
 

@@ -18,6 +18,7 @@ import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Simulated;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -35,15 +36,21 @@ record Phases(
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(10);
     private static final int WARM_UP_WRITES = 10;
 
-    void follow(Injector injector, ClientContext shift, Clients clients, EventMonitor events)
-            throws IOException, InterruptedException {
+    void follow(Injector injector, Workloads workloads, EventMonitor events) throws IOException, InterruptedException {
         Scenario scenario = run.scenario();
+        ClientContext shift = workloads.first().context();
         state.enter("warm-up");
         LongSupplier acknowledged = writes.fromNow();
+        List<LongSupplier> ofCompanions = workloads.companions().stream()
+                .map(one -> one.writes().fromNow())
+                .toList();
         pause(scenario.timing().warmUp(), () -> true);
         if (scenario.generated()) {
             // An episode can be over before its clients have started, if they are processes or the machine is busy.
-            pause(LONGEST_WARM_UP, () -> acknowledged.getAsLong() < WARM_UP_WRITES);
+            pause(
+                    LONGEST_WARM_UP,
+                    () -> acknowledged.getAsLong() < WARM_UP_WRITES
+                            || ofCompanions.stream().anyMatch(count -> count.getAsLong() == 0));
         }
         if (scenario.timing().writeback()) {
             writeBack(shift.system());
@@ -58,7 +65,7 @@ record Phases(
                 () -> shift.system().cluster().leader(),
                 () -> until != null && Judge.isStale(shift.recorder().snapshot(), until),
                 conditions);
-        try (StopMonitor lookout = lookout(shift.system(), clients)) {
+        try (StopMonitor lookout = lookout(shift.system(), workloads.first().clients())) {
             nemesis.follow(scenario, run.setup().seed(), events);
         }
         injector.healAll();

@@ -5,26 +5,18 @@ import dev.minos.fault.Grudges;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Network;
 import dev.minos.history.History;
-import dev.minos.history.Recorder;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.client.Clients;
-import dev.minos.scenario.internal.client.OtherReads;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.finals.FinalChecks;
-import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.output.RunFacts;
-import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.Conditions;
-import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.reuse.ClusterLease;
-import dev.minos.scenario.internal.reuse.PaddedValues;
 import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
@@ -32,16 +24,12 @@ import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
-import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.ExactWorkloads;
-import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.MessageSource;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -53,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunExecution {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
-    private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(15);
 
     private final RunFacts run;
     private final Scenario scenario;
@@ -72,36 +59,33 @@ public final class RunExecution {
     private final RunDisplays displays;
     private final Situations situations;
     private final Conditions conditions;
-    private final KeyOutages outages;
+    private final Workloads workloads;
     private volatile @Nullable Injector activeInjector;
     private @Nullable Saturation saturation;
     private String silentLinks = "";
-    private long begunNanos;
 
-    public RunExecution(RunFacts run, SystemUnderTest system, RunState state, RunDisplays displays) {
+    /** @param parts the first one's scenario names the faults, and its directory gets what is recorded of the cluster */
+    public RunExecution(List<RunPart> parts, RunDisplays displays) {
         this.displays = displays;
-        this.run = run;
+        this.workloads =
+                new Workloads(parts.stream().map(WorkloadExecution::new).toList());
+        this.run = parts.get(0).run();
         this.scenario = run.scenario();
-        this.writes = new AcknowledgedWrites(scenario.workload().kind());
-        this.system = system;
+        this.writes = workloads.first().writes();
+        this.system = parts.get(0).system();
         this.lease = ClusterLease.of(system).orElse(null);
         // A node may exit long after the fault of an earlier scenario.
         boolean hasFaults =
                 scenario.breaks() || (lease != null && lease.earlier().stream().anyMatch(Scenario::breaks));
         this.supervisor = new Supervisor(system, hasFaults && !system.isExternal());
-        this.state = state;
+        this.state = parts.get(0).state();
         this.situations = new Situations(system, run.clock(), writes::isWrite);
         this.conditions = new Conditions(
                 scenario,
                 system,
                 situations,
                 () -> state.ending() || !system.crashes().isEmpty());
-        this.outages =
-                new KeyOutages(run.clock(), operation -> !scenario.timing().endless() && writes.isWrite(operation));
-        state.reportTo((operation, node, reply, tookNanos) -> {
-            situations.completed(operation, node, reply, tookNanos);
-            outages.completed(operation, node, reply);
-        });
+        workloads.first().reportTo(situations::completed);
         this.complaints = new NodeFailures(run, system, state);
         this.timeline = new FaultTimeline(scenario.timing().endless());
         Liveness.Rule liveness = Liveness.Rule.of(scenario, system);
@@ -110,15 +94,12 @@ public final class RunExecution {
                 : null;
     }
 
-    /** How it went when the clients had stopped. */
-    private record End(List<String> troubles, FinalChecks.Findings findings, long nanos, boolean allStopped) {}
-
-    public Observed observe(MachineLoad machine) throws IOException, InterruptedException {
+    /** What each workload has observed, in order. */
+    public List<Observed> observe(MachineLoad machine) throws IOException, InterruptedException {
         try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
-                OnlineChecks checks = new OnlineChecks(run, state, displays.isWatched());
                 MessageSource.Recording messages =
                         MessageSource.recordingOf(system, run.directory().path(), run.clock());
-                Recorder recorder = recorder(checks, messages);
+                workloads;
                 StatusSampler sampler = StatusSampler.start(
                         system, run.directory().status(), run.clock(), () -> timeline.inForce() != null);
                 LinkSampler links = LinkSampler.start(
@@ -126,8 +107,7 @@ public final class RunExecution {
                         system.nodes(),
                         run.directory().links(),
                         run.clock());
-                Progress progress = displays.progress(new RunDisplays.ProgressSources(
-                        sampler::leader, timeline::inForce, () -> tally == null ? null : checks.progress(tally)))) {
+                Progress progress = open(messages, sampler)) {
             follow(faults, sampler);
             faults.onEntry(links.silent()::fault);
             displays.show(new LiveRun(
@@ -136,15 +116,17 @@ public final class RunExecution {
                     timeline,
                     sampler::latest,
                     links::latest,
-                    checks::verdicts,
+                    workloads.first().checks()::verdicts,
                     run.clock(),
                     this::heal));
             if (!started()) {
-                return Observed.nothing(system.voters(), run.clock().getAsLong(), machine, tally);
+                return Collections.nCopies(
+                        workloads.all().size(),
+                        Observed.nothing(system.voters(), run.clock().getAsLong(), machine, tally));
             }
             long bytesBefore = linkBytes();
-            begin(machine);
-            End end;
+            begin(faults, machine);
+            List<String> troubles;
             try (EventMonitor events = EventMonitor.start(
                     system,
                     run,
@@ -154,29 +136,17 @@ public final class RunExecution {
                     situations)) {
                 sampler.reportTo(events);
                 faults.onEntry(events::fault);
-                end = drive(faults, recorder, events, machine);
+                troubles = drive(faults, events, machine);
             }
-            Observations found = new RunObservations(run, system, state, conditions, supervisor, complaints, timeline)
-                    .collect(end.troubles(), end.findings().observations());
+            RunObservations cluster =
+                    new RunObservations(run, system, state, conditions, supervisor, complaints, timeline);
+            long bytes = bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore;
+            List<Observed> observed = new ArrayList<>();
+            for (WorkloadExecution workload : workloads.all()) {
+                observed.add(workload.observed(cluster, troubles, bytes, machine, tally));
+            }
             silentLinks = links.silent().remark();
-            OnlineResult online = checks.finish(end.allStopped());
-            History history =
-                    tally == null ? recorder.snapshot() : History.builder().build();
-            return new Observed(
-                    system.voters(),
-                    history,
-                    timeline.spans(),
-                    Stream.concat(timeline.attempts().stream(), conditions.excused().stream())
-                            .toList(),
-                    found,
-                    online,
-                    begunNanos,
-                    end.nanos(),
-                    bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore,
-                    machine,
-                    tally,
-                    end.findings().lost(),
-                    system.unexplained());
+            return observed;
         }
     }
 
@@ -185,12 +155,12 @@ public final class RunExecution {
         return saturation;
     }
 
-    public Reached reached(History history) {
-        return conditions.reached(history);
+    public Reached reached(WorkloadKind kind, History history) {
+        return conditions.reached(kind, history);
     }
 
-    public List<Liveness.KeyOutage> outages() {
-        return outages.all();
+    public List<Liveness.KeyOutage> outages(int part) {
+        return workloads.all().get(part).outages();
     }
 
     /** A sentence on the links that carried nothing after they were healed; may be empty. */
@@ -215,10 +185,15 @@ public final class RunExecution {
                 .sum();
     }
 
-    private Recorder recorder(OnlineChecks checks, MessageSource.Recording messages) throws IOException {
-        Recorder.Memory memory = scenario.timing().endless() ? Recorder.Memory.FORGET : Recorder.Memory.KEEP;
-        return Recorder.create(
-                run.directory().history(), run.clock(), memory, checks.after(writes.andThen(messages::follow)));
+    /** Opens the histories, and then shows their progress. */
+    private Progress open(MessageSource.Recording messages, StatusSampler sampler) throws IOException {
+        workloads.first().open(displays, messages::follow);
+        for (WorkloadExecution companion : workloads.companions()) {
+            companion.open(displays, event -> {});
+        }
+        OnlineChecks checks = workloads.first().checks();
+        return displays.progress(new RunDisplays.ProgressSources(
+                sampler::leader, timeline::inForce, () -> tally == null ? null : checks.progress(tally)));
     }
 
     private void follow(FaultLog faults, StatusSampler sampler) {
@@ -253,66 +228,35 @@ public final class RunExecution {
         }
     }
 
-    private void begin(MachineLoad machine) throws IOException {
-        state.begin();
-        begunNanos = run.clock().getAsLong();
+    /** A workload begins just before its own set-up, so that another's does not count as its stall. */
+    private void begin(FaultLog faults, MachineLoad machine) throws IOException, InterruptedException {
+        for (WorkloadExecution companion : workloads.companions()) {
+            companion.begin();
+            companion.start(faults);
+        }
+        long begunNanos = workloads.first().begin();
         if (tally != null) {
             tally.begin(begunNanos, machine);
         }
-        RunJson.describe(run, system, state.pace(), begunNanos, 0, 0);
     }
 
-    /** Clients and faults, then everything healed, then the last questions. */
-    private End drive(FaultLog faults, Recorder recorder, EventMonitor events, MachineLoad machine)
+    /** Clients and faults, then everything healed, then the final checks. Returns the testbed's failures. */
+    private List<String> drive(FaultLog faults, EventMonitor events, MachineLoad machine)
             throws IOException, InterruptedException {
-        Path file = run.directory().path().resolve(OtherReads.FILE);
-        try (Recorder others = Recorder.create(file, run.clock(), Recorder.Memory.FORGET, event -> {})) {
-            RunContext shift = new RunContext(
-                    scenario.workload(),
-                    PaddedValues.of(system, scenario),
-                    recorder,
-                    state,
-                    scenario.needs(),
-                    BoundedLag.of(system, scenario.timing().settleWithin()),
-                    writeOnceInterval(),
-                    new OtherReads(others, run.clock()));
-            faults.onEntry(entry -> shift.disturb());
-            try (WriteModeClients writers = new WriteModeClients(run, shift)) {
-                return drive(faults, shift, writers, events, machine);
-            }
-        }
-    }
-
-    private End drive(
-            FaultLog faults, RunContext shift, WriteModeClients writers, EventMonitor events, MachineLoad machine)
-            throws IOException, InterruptedException {
-        SplittableRandom random = new SplittableRandom(run.setup().seed());
-        Clients stopped;
         List<String> troubles = new ArrayList<>();
-        long endNanos;
-        boolean allStopped;
         boolean isBroken;
-        try (Injector injector =
-                        new Injector(system.cluster(), faults, random.split().nextLong());
-                Clients clients = Clients.start(shift, random);
+        workloads.first().start(faults);
+        long seed = new SplittableRandom(run.setup().seed()).split().nextLong();
+        try (Injector injector = new Injector(system.cluster(), faults, seed);
                 SaturationMeter load = SaturationMeter.start(state.pace(), writes.fromNow())) {
             activeInjector = injector;
             if (tally != null) {
                 tally.follow(injector);
             }
-            writers.start();
             new Phases(run, state, writes, conditions, supervisor, complaints, timeline)
-                    .follow(injector, shift, clients, events);
+                    .follow(injector, workloads, events);
             saturation = load.read();
-            state.enter("stopping clients");
-            endNanos = run.clock().getAsLong();
-            allStopped = clients.stop(CLIENT_PATIENCE);
-            if (!allStopped) {
-                troubles.add("a client did not stop within " + CLIENT_PATIENCE.toSeconds() + " s");
-            }
-            stopped = clients;
-            writers.stop();
-            troubles.addAll(writers.failures());
+            workloads.concurrently(WorkloadExecution::stop);
             Stream.ofNullable(complaints.shortage()).forEach(troubles::add);
             // What could not be undone while the clients ran may be undone now.
             injector.healAll();
@@ -332,21 +276,8 @@ public final class RunExecution {
                 ? FinalChecks.INTERRUPTED
                 : isBroken
                         ? "a fault could not be healed"
-                        : !allStopped
-                                ? "a client did not stop"
-                                : complaints.isReportedByTheSystem() ? "a node had failed" : null;
-        FinalChecks checks = new FinalChecks(run, shift, supervisor, writers.checks(), machine);
-        FinalChecks.Findings findings = obstacle == null ? checks.run(stopped) : checks.skip(obstacle);
-        troubles.addAll(0, stopped.failures());
-        return new End(troubles, findings, endNanos, allStopped);
-    }
-
-    private int writeOnceInterval() {
-        boolean canShowLoss = (scenario.breaks() || !system.isExternal())
-                && tally == null
-                && (run.setup().drawn()
-                        || scenario.generated()
-                        || ForwardingSystem.find(system, ExactWorkloads.class).isEmpty());
-        return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
+                        : complaints.isReportedByTheSystem() ? "a node had failed" : null;
+        workloads.check(supervisor, machine, obstacle);
+        return troubles;
     }
 }

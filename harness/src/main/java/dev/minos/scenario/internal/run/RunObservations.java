@@ -67,7 +67,6 @@ record RunObservations(
                                 .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
                                 .toList()))
                 .and(new Observations(List.of(), troubles, untested, false, ""))
-                .and(last)
-                .and(Checks.ofUnusedModes(scenario.workload()));
+                .and(last);
     }
 }

@@ -14,6 +14,7 @@ import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.NodeStatus;
@@ -95,7 +96,9 @@ final class ConditionsTest {
     }
 
     private static String text(Conditions conditions) {
-        return conditions.reached(History.builder().build()).text();
+        return conditions
+                .reached(RegisterWorkload.KIND, History.builder().build())
+                .text();
     }
 
     @Test

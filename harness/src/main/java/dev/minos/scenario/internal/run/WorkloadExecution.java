@@ -1,0 +1,216 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.fault.FaultLog;
+import dev.minos.history.RecordedEvent;
+import dev.minos.history.Recorder;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.client.Clients;
+import dev.minos.scenario.internal.client.OtherReads;
+import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.finals.FinalChecks;
+import dev.minos.scenario.internal.finals.RunContext;
+import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.reach.KeyOutages;
+import dev.minos.scenario.internal.reuse.PaddedValues;
+import dev.minos.scenario.internal.status.Supervisor;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Observed;
+import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.ExactWorkloads;
+import dev.minos.system.internal.spi.ForwardingSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The clients, history and final checks of one workload. It is started, stopped and checked in this order, by one thread
+ * at a time.
+ */
+final class WorkloadExecution implements AutoCloseable {
+    private static final Duration CLIENT_PATIENCE = Duration.ofSeconds(15);
+
+    private final RunFacts run;
+    private final Scenario scenario;
+    private final SystemUnderTest system;
+    private final RunState state;
+    private final AcknowledgedWrites writes;
+    private final KeyOutages outages;
+    private final List<String> troubles = new ArrayList<>();
+    private @Nullable OnlineChecks checks;
+    private @Nullable Recorder recorder;
+    private @Nullable Recorder otherReads;
+    private @Nullable RunContext context;
+    private @Nullable WriteModeClients writers;
+    private @Nullable Clients clients;
+    private FinalChecks.@Nullable Findings findings;
+    private long begunNanos;
+    private long endNanos;
+    private boolean allStopped;
+    private boolean isEndedByAnother;
+
+    WorkloadExecution(RunPart part) {
+        this.run = part.run();
+        this.scenario = run.scenario();
+        this.system = part.system();
+        this.state = part.state();
+        this.writes = new AcknowledgedWrites(scenario.workload().kind());
+        this.outages =
+                new KeyOutages(run.clock(), operation -> !scenario.timing().endless() && writes.isWrite(operation));
+        reportTo((operation, node, reply, tookNanos) -> {});
+    }
+
+    void reportTo(RunState.Listener listener) {
+        state.reportTo((operation, node, reply, tookNanos) -> {
+            listener.completed(operation, node, reply, tookNanos);
+            outages.completed(operation, node, reply);
+        });
+    }
+
+    AcknowledgedWrites writes() {
+        return writes;
+    }
+
+    List<Liveness.KeyOutage> outages() {
+        return outages.all();
+    }
+
+    RunContext context() {
+        return Objects.requireNonNull(context);
+    }
+
+    Clients clients() {
+        return Objects.requireNonNull(clients);
+    }
+
+    OnlineChecks checks() {
+        return Objects.requireNonNull(checks);
+    }
+
+    /** Creates the history, which exists even if the cluster never starts. */
+    void open(RunDisplays displays, Consumer<RecordedEvent> listener) throws IOException {
+        checks = new OnlineChecks(run, state, displays.isWatched());
+        Recorder.Memory memory = scenario.timing().endless() ? Recorder.Memory.FORGET : Recorder.Memory.KEEP;
+        recorder =
+                Recorder.create(run.directory().history(), run.clock(), memory, checks.after(writes.andThen(listener)));
+    }
+
+    /** Returns the moment from which the scenario's times count. */
+    long begin() throws IOException {
+        state.begin();
+        begunNanos = run.clock().getAsLong();
+        RunJson.describe(run, system, state.pace(), begunNanos, 0, 0);
+        return begunNanos;
+    }
+
+    void start(FaultLog faults) throws IOException, InterruptedException {
+        Path file = run.directory().path().resolve(OtherReads.FILE);
+        otherReads = Recorder.create(file, run.clock(), Recorder.Memory.FORGET, event -> {});
+        context = new RunContext(
+                scenario.workload(),
+                PaddedValues.of(system, scenario),
+                Objects.requireNonNull(recorder),
+                state,
+                scenario.needs(),
+                BoundedLag.of(system, scenario.timing().settleWithin()),
+                writeOnceInterval(),
+                new OtherReads(otherReads, run.clock()));
+        faults.onEntry(entry -> context().disturb());
+        writers = new WriteModeClients(run, context);
+        SplittableRandom random = new SplittableRandom(run.setup().seed());
+        SplittableRandom unused = random.split(); // The first split seeds the faults.
+        clients = Clients.start(context, random);
+        writers.start();
+    }
+
+    private int writeOnceInterval() {
+        boolean canShowLoss = (scenario.breaks() || !system.isExternal())
+                && !scenario.timing().endless()
+                && (run.setup().drawn()
+                        || scenario.generated()
+                        || ForwardingSystem.find(system, ExactWorkloads.class).isEmpty());
+        return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
+    }
+
+    void stop() throws InterruptedException {
+        state.enter("stopping clients");
+        endNanos = run.clock().getAsLong();
+        isEndedByAnother = state.isEndedByAnother();
+        allStopped = clients().stop(CLIENT_PATIENCE);
+        if (!allStopped) {
+            troubles.add("a client did not stop within " + CLIENT_PATIENCE.toSeconds() + " s");
+        }
+        Objects.requireNonNull(writers).stop();
+        troubles.addAll(writers.failures());
+    }
+
+    FinalChecks finalChecks(Supervisor supervisor, MachineLoad machine) {
+        return new FinalChecks(
+                run, context(), supervisor, Objects.requireNonNull(writers).checks(), machine);
+    }
+
+    /** @param obstacle why the cluster allows no final checks; null if it does */
+    void check(FinalChecks last, FinalChecks.Recovery recovery, @Nullable String obstacle)
+            throws IOException, InterruptedException {
+        String why = obstacle != null || allStopped ? obstacle : "a client did not stop";
+        findings = why == null ? last.run(clients(), recovery) : last.skip(why);
+        troubles.addAll(0, clients().failures());
+    }
+
+    /** @param ofCluster the testbed's failures that concern every workload */
+    Observed observed(
+            RunObservations cluster,
+            List<String> ofCluster,
+            long linkBytes,
+            MachineLoad machine,
+            @Nullable RunningTally tally)
+            throws IOException, InterruptedException {
+        FinalChecks.Findings last = Objects.requireNonNull(findings);
+        List<String> untested = isEndedByAnother ? List.of("another workload ended the run early") : List.of();
+        Observations found = cluster.collect(
+                        Stream.concat(troubles.stream(), ofCluster.stream()).toList(), last.observations())
+                .and(Checks.ofUnusedModes(scenario.workload()))
+                .and(new Observations(List.of(), List.of(), untested, false, ""));
+        OnlineResult online = checks().finish(allStopped);
+        return new Observed(
+                system.voters(),
+                context().history(),
+                cluster.timeline().spans(),
+                Stream.concat(cluster.timeline().attempts().stream(), cluster.conditions().excused().stream())
+                        .toList(),
+                found,
+                online,
+                begunNanos,
+                endNanos,
+                linkBytes,
+                machine,
+                tally,
+                last.lost(),
+                system.unexplained());
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        try (OnlineChecks online = checks;
+                Recorder history = recorder;
+                Recorder others = otherReads;
+                WriteModeClients modes = writers;
+                Clients running = clients) {
+            state.stopClients();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.minos.scenario.internal.run;
+
+import dev.minos.fault.internal.support.InParallel;
+import dev.minos.scenario.internal.finals.FinalChecks;
+import dev.minos.scenario.internal.status.Supervisor;
+import dev.minos.scenario.internal.verdict.MachineLoad;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The workloads of one run. The first one's traffic drives the fault schedule. Belongs to the thread of the run. */
+record Workloads(List<WorkloadExecution> all) implements AutoCloseable {
+    interface Step {
+        void take(WorkloadExecution workload) throws IOException, InterruptedException;
+    }
+
+    WorkloadExecution first() {
+        return all.get(0);
+    }
+
+    List<WorkloadExecution> companions() {
+        return all.subList(1, all.size());
+    }
+
+    /** Makes the final checks. The nodes get the full time to recover unless every workload has failed. */
+    void check(Supervisor supervisor, MachineLoad machine, @Nullable String obstacle)
+            throws IOException, InterruptedException {
+        FinalChecks.Recovery recovery = new FinalChecks.Recovery(all.stream()
+                .filter(one -> !one.context().state().hasFailed())
+                .findFirst()
+                .orElse(first())
+                .finalChecks(supervisor, machine));
+        concurrently(one -> one.check(one.finalChecks(supervisor, machine), recovery, obstacle));
+    }
+
+    /** A single workload stays on the thread of the run. */
+    void concurrently(Step step) throws IOException, InterruptedException {
+        if (companions().isEmpty()) {
+            step.take(first());
+            return;
+        }
+        try {
+            InParallel.forEach(all, one -> {
+                try {
+                    step.take(one);
+                } catch (InterruptedException e) {
+                    throw new IOException("interrupted", e);
+                }
+            });
+        } catch (IOException e) {
+            if (e.getCause() instanceof InterruptedException interrupted && Thread.interrupted()) {
+                throw interrupted;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        if (!all.isEmpty()) {
+            try (Workloads rest = new Workloads(companions())) {
+                first().close();
+            }
+        }
+    }
+}
