@@ -61,6 +61,16 @@ public interface Disk extends AutoCloseable {
         return null;
     }
 
+    /** Whether a node's sync(2) and syncfs(2) make its data durable. */
+    default boolean seesSyncCalls() {
+        return false;
+    }
+
+    /** The calls that have failed only because this disk lacks them, separated by commas; empty if none has. */
+    default String unsupportedCalls() throws IOException {
+        return "";
+    }
+
     /** The directory as the node sees it. */
     Path directory();
 

@@ -8,6 +8,7 @@ import dev.minos.history.History;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.file.AtomicFiles;
+import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Figures;
@@ -66,6 +67,7 @@ public final class ScenarioRun {
     private Liveness.@Nullable Rule liveness;
     private @Nullable String latencyWarning;
     private @Nullable IOException unwritten;
+    private DiskLimits disks = new DiskLimits(Map.of());
     private Promises declared = Promises.DEFAULT;
     private List<Liveness.KeyOutage> outages = List.of();
     private String silentLinks = "";
@@ -215,6 +217,7 @@ public final class ScenarioRun {
                 ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
         History history = observed.history();
         silentLinks = execution.silentLinks();
+        disks = DiskLimits.of(system);
         latencyWarning = source.map(FigureSource::latencyWarning).orElse(null);
         conditions = new RunConditions(
                 execution.saturation(),
@@ -279,6 +282,12 @@ public final class ScenarioRun {
     private RunResult conclude(Observed observed) throws IOException {
         RunningTally tally = observed.tally();
         RunVerdict verdict = tally == null ? ofHistory(observed) : ofTally(observed, tally);
+        String remark = verdict.conclusion() == Conclusion.EXPECTED ? "" : disks.remark(verdict.sentence());
+        if (!remark.isEmpty()) {
+            verdict = Verdicts.of(
+                    verdict.modes(),
+                    verdict.recorded().with(new Observations(List.of(), List.of(), List.of(), false, remark)));
+        }
         RunRecord recorded = verdict.recorded();
         return new RunResult(
                 facts.scenario(),

@@ -88,6 +88,9 @@ public final class DiskServer {
             case "counters" -> {
                 return disk.counters();
             }
+            case "unsupported" -> {
+                return disk.unsupportedCalls();
+            }
             case "close" -> disk.close();
             default -> throw new IllegalArgumentException("unknown disk command '" + verb + "'");
         }

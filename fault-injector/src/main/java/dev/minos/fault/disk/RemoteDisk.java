@@ -139,6 +139,11 @@ public final class RemoteDisk implements Disk {
     }
 
     @Override
+    public String unsupportedCalls() throws IOException {
+        return ask("unsupported");
+    }
+
+    @Override
     public String counters() throws IOException {
         return ask("counters");
     }

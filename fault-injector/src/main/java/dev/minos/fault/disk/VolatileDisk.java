@@ -8,12 +8,14 @@ import dev.minos.fault.disk.internal.Inode;
 import dev.minos.fault.disk.internal.Operations;
 import dev.minos.fault.disk.internal.Session;
 import dev.minos.fault.disk.internal.Steps;
+import dev.minos.fault.disk.internal.SyncCalls;
 import dev.minos.fault.disk.internal.Tree;
 import dev.minos.fault.disk.internal.Troubles;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Names</b>: see {@link Tree}.
  *
  * <p><b>A power failure</b> unmounts, so that nothing is left in the kernel's caches, discards the unsynced data, and
- * mounts again. sync(2) and sync_file_range(2) do not reach a file system in user space and make nothing durable.
+ * mounts again. sync(2) and syncfs(2) arrive through {@link SyncCalls}.
  */
 public final class VolatileDisk implements Disk {
     /** Of the files that a power failure changed. Reading all of a store would keep it down for long. */
@@ -67,6 +69,7 @@ public final class VolatileDisk implements Disk {
     private Set<String> lastUnsynced = Set.of();
 
     private boolean open = true;
+    private volatile boolean seesSyncCalls;
 
     private VolatileDisk(Path directory, Path store, long seed) throws IOException {
         this.directory = directory;
@@ -111,7 +114,10 @@ public final class VolatileDisk implements Disk {
         if (!NamespaceTestbed.inside()) {
             throw new IOException("Minos is not running inside its namespaces");
         }
-        return mounted(directory, store, seed);
+        Path realPath = Files.createDirectories(directory).toRealPath();
+        VolatileDisk disk = mounted(directory, store, seed);
+        disk.seesSyncCalls = SyncCalls.deliverTo(disk, realPath);
+        return disk;
     }
 
     /** The same in the current mount namespace; the caller must ensure that nothing stays mounted. */
@@ -149,6 +155,16 @@ public final class VolatileDisk implements Disk {
     @Override
     public DiskSteps steps() {
         return steps;
+    }
+
+    @Override
+    public boolean seesSyncCalls() {
+        return seesSyncCalls;
+    }
+
+    @Override
+    public String unsupportedCalls() {
+        return locked(operations::unsupportedCalls);
     }
 
     @Override
@@ -253,7 +269,10 @@ public final class VolatileDisk implements Disk {
             return false;
         }
         Content content = inode.content;
-        if (victim == null && content != null && matcher.matches(Path.of(tree.path(inode))) && content.canBeTorn()) {
+        if (victim == null
+                && content != null
+                && matcher.matches(Tree.hostPath(tree.path(inode)))
+                && content.canBeTorn()) {
             victim = inode;
         }
         return victim != null;
@@ -317,7 +336,8 @@ public final class VolatileDisk implements Disk {
                 if (content == null || content.isVolatile()) {
                     return false;
                 }
-                sizes.put(file.getKey(), content.size());
+                byte[] path = file.getKey().getBytes(StandardCharsets.ISO_8859_1);
+                sizes.put(new String(path, StandardCharsets.UTF_8), content.size());
                 // A path cannot hold other characters in every locale.
                 if (lastUnsynced.contains(file.getKey())
                         && sums.size() < MOST_SUMMED
@@ -358,6 +378,7 @@ public final class VolatileDisk implements Disk {
             return;
         }
         open = false;
+        SyncCalls.forget(this);
         releaseFsync();
         session.end();
         lock.lock();

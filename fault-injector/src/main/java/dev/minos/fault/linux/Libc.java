@@ -62,5 +62,7 @@ final class Libc {
 
     static native int umount2(String target, int flags) throws LastErrorException;
 
+    static native long syscall(long number, long first, long second, Pointer third) throws LastErrorException;
+
     static native String strerror(int number);
 }

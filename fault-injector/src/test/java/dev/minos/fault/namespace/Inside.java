@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a piece of a test in a JVM of its own inside the namespaces, where an assertion that fails ends it with 1. */
 public final class Inside {
+    private static final String SEED = "minos.inside.seed";
 
     /** What to run; the class needs a constructor without parameters. */
     @FunctionalInterface
@@ -30,10 +31,19 @@ public final class Inside {
         assumeTrue(obstacle == null, String.valueOf(obstacle));
     }
 
+    /** For a body: the seed that it was run with. */
+    public static long seed() {
+        return Long.getLong(SEED);
+    }
+
     public static void run(Class<? extends Body> body) throws IOException, InterruptedException {
+        run(body, 1);
+    }
+
+    public static void run(Class<? extends Body> body, long seed) throws IOException, InterruptedException {
         Path output = Files.createTempFile("minos-inside", ".log");
         try {
-            Process process = NamespaceTestbed.builder(Inside.class, java.util.List.of(body.getName()))
+            Process process = NamespaceTestbed.builder(Inside.class, java.util.List.of(body.getName(), "" + seed))
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
@@ -48,6 +58,7 @@ public final class Inside {
     }
 
     public static void main(String[] arguments) throws Exception {
+        System.setProperty(SEED, arguments.length > 1 ? arguments[1] : "1");
         Constructor<? extends Body> body =
                 Class.forName(arguments[0]).asSubclass(Body.class).getDeclaredConstructor();
         body.setAccessible(true); // Tests of other packages have bodies too.

@@ -86,6 +86,8 @@ class HostDiskIT {
             try (Injector injector = new Injector(host, FaultLog.unwritten(System::nanoTime), 1)) {
                 try (Injection failure = injector.inject(Fault.parse("unsync-drop n1"))) {
                     assertTrue(failure.isInstalled(), failure.entry().toString());
+                    assertTrue(failure.entry().toString().contains("misses sync(2) and syncfs(2)"));
+                    assertEquals("", host.disk("n1").unsupportedCalls());
                     assertFalse(host.process.isAlive());
                     assertEquals("kept\n", Files.readString(data.resolve("kept")));
                     assertTrue(!Files.exists(data.resolve("lost")) || Files.size(data.resolve("lost")) == 0);

@@ -132,6 +132,21 @@ public final class Content implements AutoCloseable {
         }
     }
 
+    /** Overwrites a range with zeros, up to the end of the file. It syncs beyond so many volatile pages. */
+    void zero(long offset, long end, int mostPages) throws IOException {
+        byte[] zeros = new byte[PAGE_BYTES];
+        for (long at = offset; at < Math.min(end, size); at += PAGE_BYTES - at % PAGE_BYTES) {
+            long page = at / PAGE_BYTES;
+            if (pages.containsKey(page) || (at < Math.min(durableSize, cut) && !Arrays.equals(basePage(page), zeros))) {
+                int length = (int) Math.min(PAGE_BYTES - at % PAGE_BYTES, Math.min(end, size) - at);
+                write(at, ByteBuffer.wrap(zeros, 0, length));
+            }
+            if (pages.size() > mostPages) {
+                sync();
+            }
+        }
+    }
+
     private byte[] basePage(long page) throws IOException {
         byte[] bytes = new byte[PAGE_BYTES];
         base(page * PAGE_BYTES, ByteBuffer.wrap(bytes), PAGE_BYTES);

@@ -1,11 +1,13 @@
 package dev.minos.fault.disk.internal;
 
 import dev.minos.fault.internal.support.FileStep;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A file, directory or symbolic link. The disk's lock guards it. Owner, mode and times are durable at once. */
+/** A file, directory, symbolic link, socket or pipe. The disk's lock guards it. Owner, mode and times are durable at once. */
 public final class Inode {
     static final int KIND = 0xf000;
     public static final int DIRECTORY = 0x4000;
@@ -23,6 +25,8 @@ public final class Inode {
     /** The names as a power failure of a strict disk would leave them: as of this directory's own fsync. */
     final SortedMap<String, Long> syncedEntries = new TreeMap<>();
 
+    final ExtendedAttributes attributes = new ExtendedAttributes();
+
     /** The context of its next step. */
     volatile String lastStep = FileStep.START;
 
@@ -34,6 +38,8 @@ public final class Inode {
     long changedNanos;
     /** How many names it has. */
     int links;
+    /** Each links to it as {@code ..}. */
+    int subdirectories;
     /** How often the kernel has been told its number and has not forgotten it (FUSE_FORGET). */
     long lookups;
     /** Where it is, for globs and for people: its directory, and its name there. */
@@ -46,6 +52,15 @@ public final class Inode {
         this.mode = mode;
         this.content = content;
         this.target = target;
+    }
+
+    void modified() {
+        modifiedNanos = now();
+        changedNanos = modifiedNanos;
+    }
+
+    static long now() {
+        return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
     }
 
     boolean isDirectory() {
@@ -63,7 +78,7 @@ public final class Inode {
         if (content != null) {
             return content.size();
         }
-        return target == null ? Content.PAGE_BYTES : target.length();
+        return target != null ? target.length() : isDirectory() ? Content.PAGE_BYTES : 0;
     }
 
     /** The type as directory entries have it. */

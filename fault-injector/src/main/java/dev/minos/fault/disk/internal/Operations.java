@@ -7,18 +7,19 @@ import dev.minos.fault.internal.support.FileStep;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What each request of the kernel means (linux/fuse.h, version 7.31). The disk's lock guards it. Whatever is not here is
- * answered with ENOSYS, and the kernel does it in its own way: locks are its own, there are no extended attributes, and
- * copies and seeks for holes become reads and writes.
+ * answered with ENOSYS, and the kernel does it in its own way: locks are its own, copies become reads and writes,
+ * and a seek finds no holes.
  */
 public final class Operations {
     /** A file that is found under its name but never listed; every trouble applies to it, whatever its glob. */
@@ -37,13 +38,22 @@ public final class Operations {
     private static final int WRITE_FROM_CACHE = 1;
     private static final int O_DSYNC = 0x1000;
     private static final int WRITEBACK_PAGES = 16_384;
-    private static final int INIT_WANTED = 1 /* async read */ | 1 << 5 /* big writes */ | 1 << 22 /* max pages */;
+    private static final int MOST_NAME_BYTES = 255;
+    private static final int KEEP_SIZE = 1;
+    private static final int PUNCH_HOLE = 2;
+    private static final int ZERO_RANGE = 16;
+    /** Without it, the kernel asks for an extended attribute before each write. */
+    private static final int HANDLE_KILLPRIV_V2 = 1 << 28;
+
+    private static final int INIT_WANTED =
+            HANDLE_KILLPRIV_V2 | 1 /* async read */ | 1 << 5 /* big writes */ | 1 << 22 /* max pages */;
 
     private final Tree tree;
     private final Troubles troubles;
     private final Inode probe;
     private final Steps steps;
     private final Map<Long, List<Map.Entry<String, Long>>> listings = new HashMap<>();
+    private final Set<String> unsupported = new TreeSet<>();
     private long handles;
     private long probeArrivedNanos;
     private volatile @Nullable Duration probeTook;
@@ -58,6 +68,16 @@ public final class Operations {
 
     public void observe(Disk.@Nullable Observer other) {
         observer = other;
+    }
+
+    void refused(Refusal refusal) {
+        if (refusal.unsupported != null) {
+            unsupported.add(refusal.unsupported);
+        }
+    }
+
+    public String unsupportedCalls() {
+        return String.join(", ", unsupported);
     }
 
     /** @param inode the file, or the directory whose names change */
@@ -132,7 +152,7 @@ public final class Operations {
             case 4 -> setAttributes(q, r);
             case 5 -> readLink(q, r);
             case 6 -> made(q, r, tree.create(q.node(), room(q.name(0)), Inode.LINK | 0777, q.nameAfter(0)));
-            case 8 -> makeNode(q, r);
+            case 8 -> made(q, r, tree.create(q.node(), room(q.name(16)), q.number(0), null));
             case 9 -> made(q, r, tree.create(q.node(), room(q.name(8)), Inode.DIRECTORY | q.number(0), null));
             case 10 -> tree.removeFile(q.node(), q.name(0));
             case 11 -> tree.removeDirectory(q.node(), q.name(0));
@@ -143,11 +163,16 @@ public final class Operations {
             case 16 -> write(q, r);
             case 17 -> statistics(r);
             case 18, 38 -> {} // release, destroy
+            case 21 -> inode(q.node()).attributes.set(q);
+            case 22 -> inode(q.node()).attributes.get(q, r);
+            case 23 -> inode(q.node()).attributes.list(q, r);
+            case 24 -> inode(q.node()).attributes.remove(q.name(0));
             case 26 -> initialise(q, r);
-            case 27 -> openDirectory(q, r);
+            case 27 -> r.opened(++handles, 0);
             case 28 -> readDirectory(q, r);
             case 29 -> listings.remove(q.longNumber(0));
-            case 35 -> create(q, r);
+            case 35, 51 -> create(q, r);
+            case 39 -> throw ioctl(q.number(12));
             case 43 -> allocate(q);
             case 45 -> renameMaybe(q);
             default -> throw new Refusal(Refusal.ENOSYS);
@@ -194,6 +219,9 @@ public final class Operations {
             r.entry(probe, Reply.Names.ASK_EACH_TIME);
             return;
         }
+        if (name.length() > MOST_NAME_BYTES) {
+            throw new Refusal(Refusal.ENAMETOOLONG);
+        }
         Inode child = tree.child(directory, name);
         tree.looked(child);
         r.entry(child, Reply.Names.KNOWN_TO_ALL);
@@ -207,24 +235,23 @@ public final class Operations {
     private void made(Request q, Reply r, Inode made) {
         made.user = q.user();
         made.group = q.group();
-        made.accessedNanos = now();
-        made.modifiedNanos = made.accessedNanos;
-        made.changedNanos = made.accessedNanos;
+        made.modified();
+        made.accessedNanos = made.modifiedNanos;
         tree.looked(made);
         r.entry(made, Reply.Names.KNOWN_TO_ALL);
     }
 
-    private void makeNode(Request q, Reply r) throws Refusal, IOException {
-        if ((q.number(0) & Inode.KIND) != Inode.FILE) {
-            throw new Refusal(Refusal.EOPNOTSUPP);
-        }
-        made(q, r, tree.create(q.node(), room(q.name(16)), q.number(0), null));
-    }
-
     private void create(Request q, Reply r) throws Refusal, IOException {
         int mode = Inode.FILE | (q.number(4) & ~Inode.KIND);
-        made(q, r, tree.create(q.node(), room(q.name(16)), mode, null));
+        String name = room(q.name(16));
+        made(q, r, q.opcode() == 35 ? tree.create(q.node(), name, mode, null) : tree.unnamed(mode, null));
         r.opened(0, KEEP_CACHE | NO_FLUSH);
+    }
+
+    /** Type 'f' is that of file systems. Others, such as the question for a terminal, fail on any file. */
+    private static Refusal ioctl(int command) {
+        return new Refusal(
+                Refusal.ENOTTY, (command >> 8 & 0xff) == 'f' ? "ioctl(2) 0x" + Integer.toHexString(command) : null);
     }
 
     private void link(Request q, Reply r) throws Refusal {
@@ -240,10 +267,11 @@ public final class Operations {
         if (flags == 1 && replaces) {
             throw new Refusal(Refusal.EEXIST);
         }
-        if (flags > 1) {
-            throw new Refusal(Refusal.EINVAL);
+        switch (flags) {
+            case 0, 1 -> tree.rename(q.node(), q.name(16), q.longNumber(0), q.nameAfter(16));
+            case 2 -> tree.exchange(q.node(), q.name(16), q.longNumber(0), q.nameAfter(16));
+            default -> throw new Refusal(Refusal.EINVAL, "renameat2(2) with RENAME_WHITEOUT");
         }
-        tree.rename(q.node(), q.name(16), q.longNumber(0), q.nameAfter(16));
     }
 
     private void readLink(Request q, Reply r) throws Refusal {
@@ -258,7 +286,7 @@ public final class Operations {
     private void setAttributes(Request q, Reply r) throws Refusal {
         Inode inode = inode(q.node());
         int valid = q.number(0);
-        long now = now();
+        long now = Inode.now();
         if ((valid & 1 << 3) != 0) {
             long size = q.longNumber(16);
             if (size > inode.size()) {
@@ -313,8 +341,7 @@ public final class Operations {
             troubles.needRoom(inode == probe);
         }
         content.write(offset, q.data(40, length));
-        inode.modifiedNanos = now();
-        inode.changedNanos = inode.modifiedNanos;
+        inode.modified();
         boolean synced = (q.number(32) & O_DSYNC) != 0 && (q.number(20) & WRITE_FROM_CACHE) == 0;
         if (synced || content.volatilePages() > WRITEBACK_PAGES) {
             content.sync();
@@ -368,27 +395,35 @@ public final class Operations {
         return inode;
     }
 
-    private void allocate(Request q) throws Refusal {
+    private void allocate(Request q) throws Refusal, IOException {
         int mode = q.number(24);
-        if ((mode & ~1) != 0) {
-            throw new Refusal(Refusal.EOPNOTSUPP);
+        if ((mode & ~(KEEP_SIZE | PUNCH_HOLE | ZERO_RANGE)) != 0) {
+            throw new Refusal(Refusal.EOPNOTSUPP, "fallocate(2) with mode " + mode);
         }
-        troubles.needRoom(false);
+        if ((mode & PUNCH_HOLE) == 0) {
+            troubles.needRoom(false);
+        }
         Content content = inode(q.node()).bytes();
         long end = q.longNumber(8) + q.longNumber(16);
-        if (mode == 0 && end > content.size()) {
+        if ((mode & (PUNCH_HOLE | ZERO_RANGE)) != 0) {
+            content.zero(q.longNumber(8), end, WRITEBACK_PAGES);
+        }
+        if ((mode & KEEP_SIZE) == 0 && end > content.size()) {
             content.resize(end);
         }
+        inode(q.node()).modified();
     }
 
-    private void openDirectory(Request q, Reply r) throws Refusal {
-        long handle = ++handles;
-        listings.put(handle, new ArrayList<>(tree.directory(q.node()).entries.entrySet()));
-        r.opened(handle, 0);
-    }
-
+    /** A listing is a copy from the time of its first read, or of a rewinddir. */
     private void readDirectory(Request q, Reply r) throws Refusal {
-        List<Map.Entry<String, Long>> listing = listings.getOrDefault(q.longNumber(0), List.of());
+        List<Map.Entry<String, Long>> listing = listings.computeIfAbsent(q.longNumber(0), handle -> new ArrayList<>());
+        if (q.longNumber(8) == 0 || listing.isEmpty()) {
+            Inode directory = tree.directory(q.node());
+            listing.clear();
+            listing.add(Map.entry(".", directory.number));
+            listing.add(Map.entry("..", Math.max(Tree.ROOT, directory.parent)));
+            directory.entries.forEach((name, number) -> listing.add(Map.entry(name, number)));
+        }
         for (int i = (int) q.longNumber(8); i < listing.size(); i++) {
             Map.Entry<String, Long> entry = listing.get(i);
             Inode inode = tree.find(entry.getValue());
@@ -404,15 +439,13 @@ public final class Operations {
         long free = troubles.isFull() ? 0 : blocks / 2;
         ByteBuffer data = r.data();
         data.putLong(blocks).putLong(free).putLong(free).putLong(1 << 20).putLong(free == 0 ? 0 : 1 << 19);
-        data.putInt(Content.PAGE_BYTES).putInt(255).putInt(Content.PAGE_BYTES).putInt(0);
+        data.putInt(Content.PAGE_BYTES)
+                .putInt(MOST_NAME_BYTES)
+                .putInt(Content.PAGE_BYTES)
+                .putInt(0);
         for (int i = 0; i < 6; i++) {
             data.putInt(0);
         }
-    }
-
-    private static long now() {
-        Instant now = Instant.now();
-        return nanos(now.getEpochSecond(), now.getNano());
     }
 
     private static long nanos(long seconds, int nanos) {

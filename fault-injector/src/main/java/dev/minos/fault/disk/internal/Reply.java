@@ -74,7 +74,10 @@ final class Reply {
         buffer.putInt((int) (inode.accessedNanos % NANOS))
                 .putInt((int) (inode.modifiedNanos % NANOS))
                 .putInt((int) (inode.changedNanos % NANOS));
-        buffer.putInt(inode.mode).putInt(inode.links).putInt(inode.user).putInt(inode.group);
+        buffer.putInt(inode.mode)
+                .putInt(inode.links + inode.subdirectories)
+                .putInt(inode.user)
+                .putInt(inode.group);
         buffer.putInt(0).putInt(Content.PAGE_BYTES).putInt(0);
     }
 

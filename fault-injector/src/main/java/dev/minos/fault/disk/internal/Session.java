@@ -118,6 +118,7 @@ public final class Session {
         try {
             answered = answers(request, reply);
         } catch (Refusal e) {
+            operations.refused(e);
             reply.refused(request.unique(), e.errno());
             answered = true;
         } finally {

@@ -1,6 +1,8 @@
 package dev.minos.fault.disk.internal;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,13 +93,20 @@ public final class Tree {
         if (parent.entries.containsKey(name)) {
             throw new Refusal(Refusal.EEXIST);
         }
+        Inode made = unnamed(mode, target);
+        enter(parent, name, made);
+        return made;
+    }
+
+    /** An inode that no directory holds yet, as with O_TMPFILE. */
+    Inode unnamed(int mode, @Nullable String target) throws IOException {
         long number = next++;
         boolean file = (mode & Inode.KIND) == Inode.FILE;
         Content content = file ? new Content(store.resolve(String.valueOf(number))) : null;
         Inode made = new Inode(number, mode, content, target);
+        made.name = "#" + number;
         inodes.put(number, made);
         made.links = made.isDirectory() ? 1 : 0;
-        enter(parent, name, made);
         return made;
     }
 
@@ -110,17 +120,22 @@ public final class Tree {
 
     private void enter(Inode directory, String name, Inode child) {
         directory.entries.put(name, child.number);
-        child.links++;
         child.parent = directory.number;
         child.name = name;
         child.lastStep = directory.lastStep;
-        uncommitted.add(directory);
-        unsynced.add(directory);
+        changed(directory, child, 1);
     }
 
     private void leave(Inode directory, String name, Inode child) {
         directory.entries.remove(name);
-        child.links--;
+        changed(directory, child, -1);
+    }
+
+    private void changed(Inode directory, Inode child, int links) {
+        child.links += links;
+        directory.subdirectories += child.isDirectory() ? links : 0;
+        directory.modified();
+        child.changedNanos = directory.changedNanos;
         uncommitted.add(directory);
         unsynced.add(directory);
     }
@@ -164,6 +179,14 @@ public final class Tree {
         if (directory != toDirectory) {
             tied.addAll(List.of(directory(directory), to));
         }
+    }
+
+    /** Swaps two names atomically (RENAME_EXCHANGE). */
+    void exchange(long directory, String name, long toDirectory, String toName) throws Refusal, IOException {
+        Inode other = child(toDirectory, toName);
+        leave(directory(toDirectory), toName, other);
+        rename(directory, name, toDirectory, toName);
+        enter(directory(directory), name, other);
     }
 
     void looked(Inode inode) {
@@ -211,6 +234,7 @@ public final class Tree {
     /** All names and truncations are durable as they are now: they are in one journal. */
     public void commit() throws IOException {
         for (Inode inode : inodes.values()) {
+            inode.attributes.commit();
             if (inode.content != null) {
                 inode.content.applyCut();
             }
@@ -291,7 +315,10 @@ public final class Tree {
         inodes.values().forEach(inode -> {
             inode.links = inode.isDirectory() ? 1 : 0;
             inode.lookups = 0;
+            inode.subdirectories = 0;
+            inode.attributes.drop();
         });
+        root().links++;
         Set<Long> reached = new HashSet<>();
         Deque<Inode> open = new ArrayDeque<>(List.of(root()));
         while (!open.isEmpty()) {
@@ -303,6 +330,7 @@ public final class Tree {
                 child.parent = directory.number;
                 child.name = entry.getKey();
                 if (child.isDirectory()) {
+                    directory.subdirectories++;
                     open.push(child);
                 } else {
                     reached.add(child.number);
@@ -356,7 +384,7 @@ public final class Tree {
         });
     }
 
-    /** Writes everything, as processes see it, into a directory of the host. The tree is of no use afterwards. */
+    /** Writes all but sockets and pipes into a directory of the host. The tree is of no use afterwards. */
     public void moveTo(Path place) throws IOException {
         moveTo(root(), place, new HashMap<>());
     }
@@ -364,19 +392,26 @@ public final class Tree {
     private void moveTo(Inode directory, Path place, Map<Long, Path> moved) throws IOException {
         for (Map.Entry<String, Long> entry : directory.entries.entrySet()) {
             Inode child = known(entry.getValue());
-            Path path = place.resolve(entry.getKey());
-            Path before = moved.putIfAbsent(child.number, path);
+            Path path = place.resolve(hostPath(entry.getKey()));
+            Path before = child.content == null ? null : moved.putIfAbsent(child.number, path);
             if (before != null) {
                 Files.createLink(path, before);
             } else if (child.isDirectory()) {
                 Files.createDirectories(path);
                 moveTo(child, path, moved);
             } else if (child.target != null) {
-                Files.createSymbolicLink(path, Path.of(child.target));
+                Files.createSymbolicLink(path, hostPath(child.target));
             } else if (child.content != null) {
                 child.content.moveTo(path);
             }
         }
+    }
+
+    /** Names are bytes, which only a URI can give to a path in every locale. */
+    public static Path hostPath(String bytes) {
+        String escaped = HexFormat.of().withPrefix("%").formatHex(bytes.getBytes(StandardCharsets.ISO_8859_1));
+        Path path = Path.of(URI.create("file://" + ("/" + escaped).replaceAll("(/|%2f)+", "/")));
+        return bytes.startsWith("/") ? path : path.subpath(0, path.getNameCount());
     }
 
     public void close() throws IOException {

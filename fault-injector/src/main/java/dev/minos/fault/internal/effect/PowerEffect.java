@@ -46,6 +46,7 @@ public final class PowerEffect extends NodeEffect {
     private final Set<String> forgotten = new TreeSet<>();
 
     private boolean isAtStep;
+    private boolean mayHaveMissedSync;
 
     public PowerEffect(Cluster cluster, PowerFault fault, List<String> nodes) {
         super(cluster, nodes);
@@ -102,6 +103,7 @@ public final class PowerEffect extends NodeEffect {
                 }
                 Disk.Loss loss = tears ? disk.tornPowerFailure(seed) : disk.powerFailure();
                 losses.put(node, loss);
+                mayHaveMissedSync |= !disk.seesSyncCalls() && loss.files() + loss.directories() > 0;
                 if (fault.glob().equals("**") && String.valueOf(loss.torn()).endsWith(DiskSteps.INSIDE_SECTOR)) {
                     // A store may rely on atomic sectors and refuse such a file, unless the scenario names it.
                     cluster.process(node).damaged(true);
@@ -172,6 +174,12 @@ public final class PowerEffect extends NodeEffect {
             facts.put(
                     DiskSteps.HARSHNESS,
                     "a strict disk: ext4 would have kept the directory's change of " + some(forgotten));
+        }
+        if (mayHaveMissedSync) {
+            facts.merge(
+                    DiskSteps.HARSHNESS,
+                    "a disk that misses sync(2) and syncfs(2), as this one does, but only if the store relies on them",
+                    (first, second) -> first + ", or " + second);
         }
         return withStep(new Evidence(proven, facts));
     }

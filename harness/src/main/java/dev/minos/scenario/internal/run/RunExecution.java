@@ -13,6 +13,7 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.finals.FinalChecks;
+import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
@@ -224,7 +225,7 @@ public final class RunExecution {
             if (state.interruptedSoon()) {
                 return false;
             }
-            throw e;
+            throw DiskLimits.of(system).explain(e);
         }
     }
 

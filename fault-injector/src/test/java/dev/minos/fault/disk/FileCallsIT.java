@@ -1,0 +1,123 @@
+package dev.minos.fault.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.namespace.Inside;
+import dev.minos.testing.Await;
+import dev.minos.testing.TakesLong;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
+
+/** The disk against the kernel's own file system. The calls are made in Python, because Java lacks most of them. */
+class FileCallsIT {
+    private static void assumePossible() {
+        String obstacle = VolatileDisk.obstacle();
+        assumeTrue(obstacle == null, String.valueOf(obstacle));
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is missing");
+    }
+
+    @Property(tries = 1, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    void callsActAsOnLinuxAndAPowerFailureUndoesThoseAfterTheLastSync(@ForAll long seed) throws Exception {
+        assumePossible();
+        String type = Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir")))
+                .type();
+        assumeTrue(
+                List.of("ext4", "xfs").contains(type), "the temporary directory is on " + type + ", not ext4 or XFS");
+        Inside.run(RandomCalls.class, seed);
+    }
+
+    public static final class RandomCalls implements Inside.Body {
+        @Override
+        public void run() throws Exception {
+            Random random = new Random(Inside.seed());
+            for (boolean isStrict : List.of(false, true)) {
+                try (OneNode node = new OneNode("true")) {
+                    long seed = random.nextLong();
+                    assertEquals("", differences("calls", node, seed));
+                    if (isStrict) {
+                        node.disk.steps().forgetUnsyncedNames();
+                    }
+                    node.disk.powerFailure();
+                    assertEquals("", differences("state", node, seed));
+                    assertTrue(node.disk.showsOnlyWhatIsDurable());
+                }
+            }
+        }
+
+        private static String differences(String command, OneNode node, long seed) throws Exception {
+            Path script = Path.of(Objects.requireNonNull(FileCallsIT.class.getResource("file_calls.py"))
+                    .toURI());
+            return output(
+                    "env",
+                    "SEES_SYNCFS=" + node.disk.seesSyncCalls(),
+                    "python3",
+                    script.toString(),
+                    command,
+                    node.data().resolveSibling("real").toString(),
+                    node.data().resolve("ours").toString(),
+                    "" + seed);
+        }
+    }
+
+    @Test
+    @TakesLong // sync(2) also waits for the disks of the machine
+    void syncAndSyncfsReachTheDiskOfTheirCallerAndNoOther() throws Exception {
+        assumePossible();
+        Inside.run(WholeDiskSyncs.class);
+    }
+
+    public static final class WholeDiskSyncs implements Inside.Body {
+        private static final String PROGRAM = """
+                exec python3 -c 'import ctypes, mmap, os, threading, time
+                file = os.open("file", os.O_RDWR | os.O_CREAT)
+                os.write(file, b"aa")
+                memory = mmap.mmap(file, 2)
+                memory[1:] = b"b"
+                caller = threading.Thread(target=lambda: %s)
+                caller.start()
+                caller.join()
+                os.write(file, b"c")
+                os.mkdir("ready")
+                time.sleep(600)'""";
+
+        @Override
+        public void run() throws Exception {
+            try (OneNode other = new OneNode("true")) {
+                output("mkdir", other.data().resolve("unsynced").toString());
+                for (String call : List.of("ctypes.CDLL(None).syncfs(file)", "os.system(\"cd / && sync\")")) {
+                    try (OneNode node = new OneNode(PROGRAM.formatted(call))) {
+                        node.process("n1").start();
+                        Await.until("the sync", () -> Files.exists(node.data().resolve("ready")));
+                        node.process("n1").kill();
+                        node.disk.powerFailure();
+                        Path file = node.data().resolve("file");
+                        assertEquals(
+                                node.disk.seesSyncCalls() ? "ab" : "",
+                                Files.exists(file) ? Files.readString(file) : "",
+                                call);
+                    }
+                }
+                assertEquals(1, other.disk.powerFailure().directories());
+            }
+        }
+    }
+
+    private static String output(String... command) throws IOException {
+        Commands.Result result = Commands.run(List.of(command));
+        assertEquals(0, result.code(), result::complaint);
+        return result.out();
+    }
+}
