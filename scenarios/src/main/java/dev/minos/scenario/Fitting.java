@@ -359,7 +359,8 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         if (Expectations.isStrict(scenario.expectations()) && !Expectations.isStrict(expectations)) {
             boolean isDeclaredWeak = readModes.stream()
                     .anyMatch(mode -> !ReadMode.STANDARD.contains(mode) && expectations.containsKey(mode.name()));
-            if (!isDeclaredWeak) {
+            // A search still finds lost writes, invented values, crashes and replicas that differ.
+            if (!isDeclaredWeak && !scenario.generated()) {
                 throw new UnfitException(scenario.name()
                         + " would have no expectation: none of its reads is in a mode that claims linearizability");
             }

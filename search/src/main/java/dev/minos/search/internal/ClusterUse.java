@@ -59,14 +59,18 @@ final class ClusterUse {
         return timeout;
     }
 
+    boolean isOfOneNode() {
+        return settings != null && settings.nodes() == 1;
+    }
+
     boolean isFresh() {
         return episodes == 0;
     }
 
     /** @param hasOtherSizes whether the next cluster may have more nodes */
     boolean isUsedUp(Duration startUp, boolean hasOtherSizes) {
-        if (settings != null && settings.nodes() == 1 && hasOtherSizes) {
-            return episodes >= EPISODES_OF_ONE_NODE;
+        if (isOfOneNode() && hasOtherSizes) {
+            return episodes >= EPISODES_OF_ONE_NODE || (episodes > 1 && time.compareTo(LEAST_TIME) > 0);
         }
         return time.compareTo(LEAST_TIME) > 0 && time.compareTo(startUp.multipliedBy(5)) > 0;
     }

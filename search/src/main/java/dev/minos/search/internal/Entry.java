@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A line of a search's journal. Exactly one part is present. */
@@ -39,6 +40,7 @@ public record Entry(
      * @param omitted what it cannot try, each with the reason
      * @param needsFailover whether it passes only if another node has taken over from a leader
      * @param needsCrashPoint whether it passes only if a fault has struck at a step
+     * @param hasCrashPoints whether faults can strike at steps; false in the journals of earlier releases
      */
     public record Scope(
             List<String> workloads,
@@ -46,7 +48,8 @@ public record Entry(
             List<String> events,
             List<String> omitted,
             boolean needsFailover,
-            boolean needsCrashPoint) {}
+            boolean needsCrashPoint,
+            boolean hasCrashPoints) {}
 
     /**
      * @param choices what the generator chose
@@ -62,6 +65,7 @@ public record Entry(
      * @param failedOver whether another node took over from a leader, and acknowledged a write
      * @param steps the steps by which the store changes its files, as far as they were learned in this episode
      * @param struck the faults that struck at such a step, each as {@code FAULT at STEP}
+     * @param companions the workloads that ran beside {@code workload}, as far as they have a verdict
      */
     public record Episode(
             long number,
@@ -81,7 +85,16 @@ public record Entry(
             boolean measuring,
             boolean failedOver,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> steps,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> struck) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> struck,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> companions) {
+        /** The workloads that have a verdict. */
+        List<String> tested() {
+            boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());
+            return hasVerdict
+                    ? Stream.concat(Stream.of(workload), companions.stream()).toList()
+                    : List.of();
+        }
+
         /** An episode without crash points. */
         public Episode(
                 long number,
@@ -117,6 +130,7 @@ public record Entry(
                     leaderChanges,
                     measuring,
                     failedOver,
+                    List.of(),
                     List.of(),
                     List.of());
         }

@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Futility;
 import dev.minos.scenario.Conclusion;
@@ -10,19 +11,28 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.Bystander;
 import dev.minos.scenario.internal.generate.Chains;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Combinations;
 import dev.minos.scenario.internal.generate.Contention;
+import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Flow;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Operations;
+import dev.minos.scenario.internal.generate.Outages;
+import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.reuse.ValueLimits;
 import dev.minos.search.internal.crash.CrashPoints;
+import dev.minos.system.Capability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -48,6 +58,7 @@ final class Episodes {
     private final Generator generator;
     private final Combinations combinations = new Combinations();
     private final Scheduler scheduler;
+    private final Turns turns;
     private final Pace pace;
     private final Deque<Scenario> regressions = new ArrayDeque<>();
     private final Elections elections;
@@ -56,6 +67,10 @@ final class Episodes {
     private final Deque<String> bursts = new ArrayDeque<>();
 
     private Duration startUp = Duration.ZERO;
+    private ValueLimits limits = ValueLimits.NONE;
+
+    /** A file that a first start leaves unsynced is then known, and must not end every later episode. */
+    private boolean hasFailedAtPowerLoss;
 
     /** What an episode is for. */
     enum Kind {
@@ -69,13 +84,29 @@ final class Episodes {
         SCHEDULED
     }
 
-    /** @param expected faults for which its cluster is to be equipped */
-    record Next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, Scenario fitted, List<Fault> expected) {
+    /**
+     * @param parts the scenarios of the drawn parts, fitted to the store
+     * @param expected faults for which its cluster is to be equipped
+     */
+    record Next(
+            Kind kind, @Nullable Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected) {
+        long number() {
+            return drawn.number();
+        }
+
+        Scenario fitted() {
+            return parts.get(0);
+        }
+
+        boolean aimsAtElections() {
+            return author != null && author.aimsAtElections();
+        }
+
         /** The same, of which no step lasts or waits longer than this. */
         Next within(Duration limit) {
             UnaryOperator<Duration> cut = time -> Collections.min(List.of(time, limit));
             List<Plan.Step> steps = new ArrayList<>();
-            for (Plan.Step step : fitted.plan().steps()) {
+            for (Plan.Step step : fitted().plan().steps()) {
                 Trigger on = step.trigger();
                 Plan.Until until = step.until();
                 steps.add(new Plan.Step(
@@ -88,7 +119,9 @@ final class Episodes {
                                 : new Trigger(on.event(), on.argument(), on.delay(), cut.apply(on.limit())),
                         until == null ? null : new Plan.Until(until.writes(), cut.apply(until.within()))));
             }
-            Scenario shorter = ScenarioBuilder.of(fitted, draft -> draft.plan = new Plan(steps));
+            List<Scenario> shorter = parts.stream()
+                    .map(part -> ScenarioBuilder.of(part, draft -> draft.plan = new Plan(steps)))
+                    .toList();
             return kind == Kind.REGRESSION ? this : new Next(kind, author, drawn, shorter, expected);
         }
     }
@@ -99,7 +132,24 @@ final class Episodes {
         this.generator = new Generator(scope.repertoire(), seed);
         CrashPoints crashPoints = new CrashPoints(scope.crashRules());
         earlier.steps().forEach((step, faults) -> crashPoints.postpone(step, faults.keySet()));
-        this.scheduler = new Scheduler(new Operations(scope.operations()), combinations, crashPoints);
+        this.scheduler = new Scheduler(List.of(
+                new Outages(),
+                new SingleFaults(),
+                new Operations(scope.operations()),
+                new Lag(),
+                new Bystander(),
+                new Chains(),
+                crashPoints,
+                combinations,
+                new Contention()));
+        this.turns = new Turns(
+                generator,
+                scheduler,
+                scope.crashRules().isAlone() ? crashPoints::equals : any -> true,
+                system.capabilities().contains(Capability.SHARDED));
+        earlier.coverage()
+                .met()
+                .forEach((workload, families) -> generator.pairs().met(workload, families.keySet()));
         this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
         this.pace = new Pace(earlier.failover(), longestFailover());
         this.probes = new Probes(system, scope, pace, elections);
@@ -125,9 +175,12 @@ final class Episodes {
     synchronized Next next(long number, ClusterUse use) {
         Scenario old = regressions.poll();
         if (old != null) {
-            Generator.Episode again =
-                    new Generator.Episode(old, old.workload().kind().word(), false, List.of());
-            return new Next(Kind.REGRESSION, null, again, old, List.of());
+            Generator.Episode again = new Generator.Episode(
+                    number,
+                    new Strategy.Draft(Flow.USUAL, old.plan().steps()),
+                    List.of(new Generator.Part(old.workload().kind().word(), old, 0)),
+                    List.of());
+            return new Next(Kind.REGRESSION, null, again, List.of(old), List.of());
         }
         SearchedSystem.UnfitException unfit = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -166,41 +219,32 @@ final class Episodes {
         ClusterSettings settings = use.settings();
         if (settings == null
                 || isOutdated(use)
-                || isSpare(use, settings)
                 || use.isUsedUp(startUp, system.sizes().size() > 1)) {
             long timeout = canHurry() ? elections.timeout(startUp) : 0;
-            Strategy first = scheduler.peek(one -> generator.preview(timeout, speed(), one.wish(scope.repertoire())));
-            settings = use.begin(generator.cluster(number, timeout, speed(), first.wish(scope.repertoire())), timeout);
+            settings = use.begin(turns.cluster(number, use, timeout, speed()), timeout);
         }
         if (use.timeout() > 0 && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
             return burst(Kind.TRIAL, number, settings, generator.mainWorkload());
         }
         Stage stage = generator.stage(settings, speed());
-        Strategy author = scheduler.next(stage);
+        Strategy author = turns.next(stage, use.timeout());
         for (int attempt = 1; ; attempt++) {
+            Generator.Episode drawn = generator.draw(number, settings, speed(), author::draw);
             try {
-                return next(Kind.SCHEDULED, author, generator.draw(number, settings, speed(), author::draw), settings);
+                return next(Kind.SCHEDULED, author, drawn, settings);
             } catch (SearchedSystem.UnfitException e) {
+                author.dropped(drawn.draft());
                 // A draw beyond the store's promises costs no time, so the strategy keeps its turn.
-                if (attempt == MAX_ATTEMPTS || author.weight(stage) == 0) {
-                    scheduler.failed(author);
+                if (attempt == MAX_ATTEMPTS || author.share(stage) == 0) {
+                    scheduler.missed(author);
                     throw e;
                 }
             }
         }
     }
 
-    /** Whether a single node has had what it was started for. Random faults tell more on a cluster. */
-    private boolean isSpare(ClusterUse use, ClusterSettings settings) {
-        return settings.nodes() == 1
-                && system.sizes().size() > 1
-                && !use.isFresh()
-                && scheduler.peek(any -> generator.stage(settings, speed())).equals(combinations);
-    }
-
     private Next burst(Kind kind, long number, ClusterSettings settings, String workload) {
-        Generator.Episode burst = generator.draw(number, settings, speed(), stage -> Contention.burst(stage, workload));
-        return next(kind, null, burst, settings);
+        return next(kind, null, generator.burst(number, settings, speed(), workload), settings);
     }
 
     private Next next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
@@ -208,7 +252,14 @@ final class Episodes {
                 .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
                 .map(fault -> fault.sample("n1", "n1"))
                 .toList();
-        return new Next(kind, author, drawn, system.fitted(withLeastTimeout(kind, drawn.scenario())), expected);
+        List<Scenario> parts = drawn.parts().stream()
+                .map(part -> DataChoices.padded(
+                        system.fitted(withLeastTimeout(kind, part.scenario())), part.valueBytes(), limits))
+                .map(part -> hasFailedAtPowerLoss
+                        ? ScenarioBuilder.of(part, draft -> draft.timing = draft.timing.withWriteback())
+                        : part)
+                .toList();
+        return new Next(kind, author, drawn, parts, expected);
     }
 
     private Generator.Speed speed() {
@@ -219,7 +270,7 @@ final class Episodes {
                 elections.timeInChains(failover),
                 elections.restart(startUp),
                 pace.margin(),
-                pace.failsOver() && system.promises().failsOverSafely());
+                pace.failsOver() && scope.repertoire().failsOver());
     }
 
     /** Whether another job has found since that the store needs a longer election timeout, or bears a shorter one. */
@@ -237,6 +288,22 @@ final class Episodes {
     synchronized boolean isMeasured(ClusterUse first) {
         ClusterSettings settings = first.settings();
         return !first.isOpening() || probes.servedThroughout() || (settings != null && probes.isMeasured(settings));
+    }
+
+    synchronized void padWithin(ValueLimits found) {
+        limits = found;
+    }
+
+    /** Whether a new cluster costs less than the data that this episode has left would. */
+    synchronized boolean hasSpoiled(Next episode) {
+        return speed().isLight() && episode.parts().stream().anyMatch(DataChoices::isBulky);
+    }
+
+    /** Counts the pairs of an episode that has been recorded. */
+    synchronized void recorded(Entry.Episode episode) {
+        if (episode.nodes() > 1 || system.sizes().size() == 1) {
+            episode.tested().forEach(workload -> generator.pairs().met(workload, Coverage.families(episode)));
+        }
     }
 
     synchronized Duration startUp() {
@@ -276,7 +343,7 @@ final class Episodes {
     synchronized @Nullable String ended(ClusterUse use, Next episode, RunResult result, RunEvents events)
             throws IOException {
         List<Long> changes = Elections.changes(events);
-        boolean isChain = episode.author() instanceof Chains;
+        boolean isChain = episode.aimsAtElections();
         String gap = isChain
                 ? Elections.gap(result.windows(), changes, scope.repertoire().reportsLeader())
                 : null;
@@ -302,15 +369,21 @@ final class Episodes {
         probes.learn(episode, result, changes, hasPassed);
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Generator.Episode drawn = episode.drawn();
-        boolean sharesStart = result.conditions().earlierScenarios().isEmpty() && !drawn.needsFreshStart();
+        boolean sharesStart = result.conditions().earlierScenarios().isEmpty();
         Duration own =
                 Collections.max(List.of(Duration.ZERO, result.took().minus(sharesStart ? startUp : Duration.ZERO)));
         long usual = own.dividedBy(pace.failover().multipliedBy(FAILOVERS_IN_USUAL_EPISODE));
         List<String> faults =
                 drawn.choices().stream().filter(one -> one.startsWith("fault ")).toList();
         generator.discourage(faults, Math.min(MAX_COST, Math.max(0, usual - 1)));
+        if (episode.author() != null) {
+            turns.spent(episode.fitted().nodes(), result.took());
+        }
+
         scheduler.ended(
-                episode.author(), new Strategy.Outcome(drawn.scenario(), result.directory(), events, own, hasPassed));
+                episode.author(),
+                new Strategy.Outcome(drawn.draft(), drawn.scenario(), result.directory(), events, own, hasPassed),
+                RunVerdict.of(result).isUnknownFromOverload());
         return gap;
     }
 
@@ -326,6 +399,7 @@ final class Episodes {
     /** The failed cluster is gone, so other settings cost nothing. */
     synchronized void failed(ClusterUse use, Next episode, boolean isKnown) {
         use.end();
+        hasFailedAtPowerLoss |= episode.fitted().faults().stream().anyMatch(PowerFault.class::isInstance);
         if (isKnown) {
             generator.discourage(episode.drawn().choices(), REPEAT_PENALTY);
         }
@@ -335,7 +409,8 @@ final class Episodes {
     synchronized boolean couldNotRun(ClusterUse use, Next episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
         if (episode.author() != null) {
-            scheduler.failed(episode.author());
+            episode.author().dropped(episode.drawn().draft());
+            scheduler.missed(episode.author());
         }
         boolean wasPlain = plain.equals(use.settings());
         generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);

@@ -3,7 +3,6 @@ package dev.minos.search.internal;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.generate.Chains;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.result.Availability;
@@ -46,9 +45,7 @@ final class Probes {
 
     boolean isMeasured(ClusterSettings settings) {
         int needed = scope.repertoire().reportsLeader() ? 1 : pace.hasMeasured() ? MEASUREMENTS : settings.nodes();
-        boolean isUnpromised =
-                system.promises().failsOver() && !system.promises().failsOverSafely();
-        return isUnpromised || !scope.hasSpare(settings.nodes()) || probes >= needed;
+        return !scope.repertoire().failsOver() || !scope.hasSpare(settings.nodes()) || probes >= needed;
     }
 
     /** A store that served without each of its nodes needs no failover time to be judged by. */
@@ -73,9 +70,9 @@ final class Probes {
     void learn(Episodes.Next episode, RunResult result, List<Long> changes, boolean hasPassed) {
         Duration leastTimeout = pace.leastTimeout();
         boolean isMeasuring = episode.kind() == Episodes.Kind.MEASURING;
-        if (isMeasuring && system.promises().failsOver() && pace.raiseTimeoutIfUnserved(result)) {
+        if (isMeasuring && pace.raiseTimeoutIfUnserved(result)) {
             probes = 0;
-        } else if (!(episode.author() instanceof Chains)) {
+        } else if (!episode.aimsAtElections()) {
             pace.learn(result, scope.repertoire().reportsLeader() ? changes : null);
         }
         if (!pace.hasMeasured() && pace.leastTimeout().compareTo(leastTimeout) > 0) {
@@ -104,10 +101,7 @@ final class Probes {
         }
         if (Elections.hasFailedOver(result) || (leaderLingers && result.conclusion() == Conclusion.VIOLATED)) {
             result.windows().forEach(window -> pace.add((window.toNanos() - window.fromNanos()) / 1_000_000 * 2 / 3));
-        } else if (!leaderLingers
-                && probes >= result.scenario().nodes()
-                && system.promises().failsOver()
-                && pace.failsOver()) {
+        } else if (!leaderLingers && probes >= result.scenario().nodes() && pace.failsOver()) {
             leaderLingers = true;
             // Of equal nodes, one stands for all.
             probes = dispensable >= probes ? probes - 1 : 0;

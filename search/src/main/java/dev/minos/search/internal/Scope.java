@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
@@ -11,12 +12,14 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.reuse.Data;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
@@ -66,18 +69,18 @@ public final class Scope {
         List<Integer> sizes = system.sizes();
         int largest = Collections.max(sizes);
         Map<String, WorkloadSource> workloads = new LinkedHashMap<>();
-        String lastReason = "";
+
         for (Map.Entry<String, WorkloadSource> workload : wish.workloads().entrySet()) {
             String obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
             if (obstacle == null) {
                 workloads.put(workload.getKey(), workload.getValue());
             } else {
                 omit("workload " + workload.getKey(), obstacle);
-                lastReason = obstacle;
             }
         }
         if (workloads.isEmpty()) {
-            throw new SearchedSystem.UnfitException("Nothing to search: " + lastReason + ".");
+            throw new SearchedSystem.UnfitException(
+                    "Nothing to search: " + omitted.keySet().iterator().next() + ".");
         }
         Scenario clients = sample(workloads.values().iterator().next(), largest);
         List<FaultTemplate> faults = new ArrayList<>();
@@ -118,22 +121,22 @@ public final class Scope {
                 sizes,
                 system.options(),
                 system.capabilities().contains(Capability.LEADER),
-                system.carriesMessages());
+                system.carriesMessages(),
+                system.promises());
         String lenient = wish.excluded().get(FaultFamily.STRICT_DISK);
         if (lenient != null) {
             omit(FaultFamily.STRICT_DISK.text(), lenient);
         }
-        CrashPoints points = new CrashPoints(crashRules());
-        if (wish.onlyCrashPoints()
-                && points.weight(new Generator(repertoire, 0)
-                                .preview(
-                                        0,
-                                        Generator.Speed.assumed(Generator.USUAL_FAILOVER, Duration.ZERO),
-                                        points.wish(repertoire)))
-                        == 0) {
+        if (wish.onlyCrashPoints() && !hasCrashPoints()) {
             throw new SearchedSystem.UnfitException(
                     "--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
         }
+    }
+
+    private boolean hasCrashPoints() {
+        Generator.Speed speed = Generator.Speed.assumed(Generator.USUAL_FAILOVER, Duration.ZERO);
+        ClusterSettings.Wish disks = new ClusterSettings.Wish(0, Set.of(Need.DISK), ClusterSettings.Snapshots.ANY);
+        return new CrashPoints(crashRules()).share(new Generator(repertoire, 0).preview(0, speed, disks)) > 0;
     }
 
     private static Scenario sample(WorkloadSource source, int nodes) {
@@ -236,6 +239,7 @@ public final class Scope {
 
     private static List<Object> demands(Scenario scenario) {
         Map<String, String> settings = new HashMap<>(scenario.workload().kind().settings());
+        settings.keySet().removeAll(Data.SETTINGS);
         // Drawn for each episode of a Maelstrom program.
         settings.keySet().removeAll(List.of("total-rate", "topology", "end-early", "add-for"));
         return List.of(
@@ -250,8 +254,7 @@ public final class Scope {
     /** Whether a search has tested too little unless another node has taken over from a leader. */
     boolean needsFailover() {
         return repertoire.reportsLeader()
-                && system.promises().failsOverSafely()
-                && system.promises().tolerates() != 0
+                && repertoire.failsOver()
                 && repertoire.removal() != null
                 && hasSpare(repertoire.sizes().get(0));
     }
@@ -326,6 +329,7 @@ public final class Scope {
                 events,
                 lines,
                 needsFailover(),
-                wish.onlyCrashPoints());
+                wish.onlyCrashPoints(),
+                hasCrashPoints());
     }
 }

@@ -12,15 +12,12 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.generate.Contention;
-import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
+import dev.minos.scenario.internal.reuse.ValueLimits;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.SystemUnderTest;
@@ -34,13 +31,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +65,7 @@ public final class Search {
     private Duration reproducing = Duration.ZERO;
     private long lastNumber;
     private int mostAtOnce;
+    private boolean knowsValues;
     private volatile boolean interrupted;
     private volatile boolean isOver;
 
@@ -123,6 +119,9 @@ public final class Search {
         private volatile boolean hasStarted;
         private int failuresInARow;
 
+        /** The cluster, while all its episodes have passed. */
+        private @Nullable SystemUnderTest healthy;
+
         Job(SearchedSystem system, int index) {
             super(system.systems());
             this.index = index;
@@ -143,6 +142,7 @@ public final class Search {
             Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
             super.whenStarted(system, stopped);
             hasStarted = true;
+            healthy = system;
             if (madeNanos != 0 && episodes.started(use, system.cluster(), took)) {
                 synchronized (Search.this) {
                     directory.add(Entry.of(scope.entry()));
@@ -240,26 +240,51 @@ public final class Search {
                 .within(Duration.ofSeconds(Math.max(0, left().toSeconds())).plus(OVERTIME));
         Path run = job.work.resolve("episode");
         Trees.remove(run);
-        RunResult result;
+        List<RunResult> results;
         try {
-            if (next.drawn().needsFreshStart()) {
-                job.warm.discard();
+            if (job.index == 0 && !job.use.isOpening()) {
+                findValueLimits(job);
             }
             job.warm.prepareFor(next.expected());
-            result = job.warm.run(next.fitted(), run);
+            results = job.warm.run(
+                    next.fitted(), next.parts().subList(1, next.parts().size()), run);
         } catch (IOException | CannotInjectException | RuntimeException e) {
+            job.healthy = null;
             couldNotRun(job, number, next, run, e);
             return;
         }
         job.failuresInARow = 0;
-        if (result.cause() != Cause.INTERRUPTED) {
-            judge(job, number, next, result);
+        if (results.stream().anyMatch(result -> result.conclusion() != Conclusion.EXPECTED)) {
+            job.healthy = null;
+        }
+        judge(job, number, next, results);
+        for (RunResult result : results) {
+            Trees.remove(result.directory());
+        }
+        if (episodes.hasSpoiled(next)) {
+            job.warm.discard();
         }
     }
 
-    private synchronized void judge(Job job, long number, Episodes.Next next, RunResult result)
+    /** Once, on a cluster that is then replaced: a store may log errors about the values that it refuses. */
+    private void findValueLimits(Job job) throws IOException, InterruptedException {
+        SystemUnderTest system = job.healthy;
+        if (!knowsValues && system != null && !scope.repertoire().carriesMessages()) {
+            knowsValues = true;
+            ValueLimits limits = ValueLimits.find(system);
+            episodes.padWithin(limits);
+            job.warm.discard();
+            int most = limits.bytes().values().stream().reduce(0, Math::max);
+            listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
+                    + " came back intact; episodes keep within that");
+        }
+    }
+
+    private synchronized void judge(Job job, long number, Episodes.Next next, List<RunResult> results)
             throws IOException, InterruptedException {
-        if (isSatisfied()) {
+        Judged judged = Judged.of(next, results, symptoms -> findings.unexplained(symptoms) != null);
+        RunResult result = judged.result();
+        if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
             return;
         }
         Path run = result.directory();
@@ -270,24 +295,11 @@ public final class Search {
         if (!before.equals(scope.entry())) {
             directory.add(Entry.of(scope.entry()));
         }
-        warn(number, result);
+        results.forEach(one -> warn(number, one));
         adaptJobs(next, result);
-        Set<FailureKind.Category> excused = result.observations().interrupted()
-                ? Symptoms.EXCUSED_BY_A_SIGNAL
-                : next.kind() == Episodes.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
-        List<FailureKind> symptoms = result.conclusion() == Conclusion.VIOLATED
-                ? Symptoms.without(excused, result.cause(), FailureKind.findings(run))
-                : List.of();
-        symptoms = symptoms.stream()
-                .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
-                .toList();
+        List<FailureKind> symptoms = judged.symptoms();
         if (symptoms.isEmpty()) {
-            boolean hasPassed = result.conclusion() == Conclusion.EXPECTED;
-            Conclusion conclusion = result.conclusion() == Conclusion.VIOLATED || (hasPassed && gap != null)
-                    ? Conclusion.UNKNOWN
-                    : result.conclusion();
-            String reason = hasPassed ? Objects.requireNonNullElse(gap, "") : result.sentence();
-            record(number, next, conclusion, reason, result, events, crashes, "");
+            record(judged.entry(episodes.failover(), events, crashes, gap, ""));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return;
         }
@@ -296,7 +308,7 @@ public final class Search {
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(number, next, Conclusion.VIOLATED, "", result, events, crashes, key);
+        record(judged.entry(episodes.failover(), events, crashes, gap, key));
         episodes.failed(job.use, next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
@@ -313,7 +325,7 @@ public final class Search {
         // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
         boolean isTelling = next.kind() == Episodes.Kind.MEASURING
                 ? !scope.repertoire().reportsLeader()
-                : next.author() != null && !(next.author() instanceof Contention);
+                : next.author() != null && !next.drawn().draft().flow().saturates();
         if (load == null || !isTelling) {
             return;
         }
@@ -351,16 +363,7 @@ public final class Search {
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
         boolean isHopeless = cause instanceof SystemFileException
                 || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
-        RunEvents none = new RunEvents(List.of(), List.of(), Set.of());
-        record(
-                number,
-                next,
-                Conclusion.FAILED,
-                Reason.of(cause),
-                null,
-                none,
-                new CrashRecord(List.of(), List.of()),
-                "");
+        record(Judged.unstarted(next, episodes.failover(), Reason.of(cause)));
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
@@ -378,41 +381,9 @@ public final class Search {
         }
     }
 
-    private void record(
-            long number,
-            Episodes.Next next,
-            Conclusion conclusion,
-            String reason,
-            @Nullable RunResult result,
-            RunEvents events,
-            CrashRecord crashes,
-            String finding)
-            throws IOException {
-        Stream<String> struck = events.strikes().stream()
-                .flatMap(strike -> strike.during().isEmpty()
-                        ? Stream.of(strike.verb())
-                        : strike.during().stream().map(event -> strike.verb() + " " + event));
-        Stream<String> disks = crashes.usedStrictDisk() ? Stream.of(FaultFamily.STRICT_DISK.text()) : Stream.of();
-        List<String> situations = Stream.concat(struck, disks).distinct().toList();
-        directory.add(Entry.of(new Entry.Episode(
-                number,
-                next.drawn().workload(),
-                next.fitted().nodes(),
-                next.fitted().plan().lines(),
-                next.drawn().choices(),
-                conclusion.text(),
-                reason,
-                result == null ? 0 : result.operations(),
-                result == null ? 0 : result.took().toMillis(),
-                episodes.failover().toMillis(),
-                situations,
-                events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
-                finding,
-                Elections.changes(events).size(),
-                next.kind() == Episodes.Kind.MEASURING,
-                result != null && Elections.hasFailedOver(result),
-                crashes.steps(),
-                crashes.struck())));
+    private void record(Entry.Episode episode) throws IOException {
+        directory.add(Entry.of(episode));
+        episodes.recorded(episode);
     }
 
     /** The first few warnings that differ in more than their numbers. */

@@ -45,7 +45,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
                 <h1 id="verdict-heading">{}</h1>{}{}</section>
-                {}{}{}{}{}</main>
+                {}{}{}{}{}{}</main>
                 <footer><p>This page is computed from <code>journals/</code> and the kept episodes. Run the same command again to
                 continue the search, and <code>minos report</code> with several directories to merge them.</p></footer>
                 """,
@@ -62,6 +62,7 @@ public record SearchPage(SearchRecord search, Path home) {
                         Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),
                 findings,
                 facts(),
+                pairs(),
                 situations(),
                 steps(),
                 gaps());
@@ -172,28 +173,53 @@ public record SearchPage(SearchRecord search, Path home) {
                 events.stream().map(event -> cell(search.events().get(event))).toList());
     }
 
+    private Markup pairs() {
+        Coverage coverage = search.coverage();
+        Map<String, Map<String, Long>> rows = new LinkedHashMap<>();
+        coverage.workloads().forEach(name -> rows.put(name, coverage.met().getOrDefault(name, Map.of())));
+        return table(
+                "pairs",
+                "Workloads against faults",
+                "The number of episodes with a verdict in which the workload met a fault of the family, on a full cluster.",
+                "workload",
+                coverage.families(),
+                rows);
+    }
+
     private Markup steps() {
         List<String> faults = search.steps().values().stream()
                 .flatMap(struck -> struck.keySet().stream())
                 .distinct()
                 .sorted()
                 .toList();
+        return table(
+                "steps",
+                "Crash points: " + search.struck() + " of "
+                        + Formats.count(search.steps().size(), "step") + " struck",
+                "The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.",
+                "step",
+                faults,
+                search.steps());
+    }
+
+    private static Markup table(
+            String id,
+            String heading,
+            String hint,
+            String corner,
+            List<String> columns,
+            Map<String, Map<String, Long>> counts) {
         List<Markup> rows = new ArrayList<>();
-        search.steps()
-                .forEach((step, struck) -> rows.add(Markup.of(
-                        "<tr><th scope=\"row\">{}</th>{}</tr>",
-                        Formats.visible(step, 300),
-                        faults.stream().map(struck::get).map(SearchPage::cell).toList())));
-        long tried = search.steps().values().stream()
-                .filter(struck -> !struck.isEmpty())
-                .count();
-        return Markup.when(
-                !rows.isEmpty(), Markup.of("""
-                <section id="steps"><h3 id="steps-heading">Crash points: {} of {} struck</h3>
-                <p class="hint">The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.</p>
-                <div class="scroll" tabindex="0" role="group" aria-labelledby="steps-heading"><table>
-                <thead><tr><th scope="col">step</th>{}</tr></thead><tbody>{}</tbody></table></div></section>
-                """, tried, Formats.count(rows.size(), "step"), headings(faults), rows));
+        counts.forEach((name, row) -> rows.add(Markup.of(
+                "<tr><th scope=\"row\">{}</th>{}</tr>",
+                Formats.visible(name, 300),
+                columns.stream().map(row::get).map(SearchPage::cell).toList())));
+        return Markup.when(!rows.isEmpty(), Markup.of("""
+                <section id="{}"><h3 id="{}-heading">{}</h3>
+                <p class="hint">{}</p>
+                <div class="scroll" tabindex="0" role="group" aria-labelledby="{}-heading"><table>
+                <thead><tr><th scope="col">{}</th>{}</tr></thead><tbody>{}</tbody></table></div></section>
+                """, id, id, heading, hint, id, corner, headings(columns), rows));
     }
 
     private static List<Markup> headings(List<String> names) {

@@ -46,6 +46,8 @@ public final class SearchRecord {
     private final Map<String, Map<String, Long>> steps = new TreeMap<>();
     private final Set<String> listedFaults = new LinkedHashSet<>();
 
+    private final Coverage coverage = new Coverage(scopes);
+
     private Shards shards = new Shards(List.of());
     private Entry.@Nullable End end;
     private boolean hasScope;
@@ -116,6 +118,7 @@ public final class SearchRecord {
 
     private void add(Entry.Episode episode) {
         episodes++;
+        coverage.add(episode);
         operations += episode.operations();
         millis += episode.millis();
         failover = episode.failover();
@@ -137,7 +140,7 @@ public final class SearchRecord {
         }
         leaderChanges += episode.leaderChanges();
         hasFailedOver |= episode.failedOver();
-        workloads.merge(episode.workload(), 1L, Long::sum);
+        episode.tested().forEach(workload -> workloads.merge(workload, 1L, Long::sum));
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
         episode.struck().stream()
@@ -209,7 +212,10 @@ public final class SearchRecord {
                 .filter(this::isOutdated)
                 .forEach(old -> lines.add("Found earlier, and not seen again by the latest search: "
                         + old.finding().description() + "."));
-        lines.addAll(neverRan());
+        if (conclusion() != Conclusion.VIOLATED) {
+            lines.addAll(neverMet());
+            lines.addAll(neverRan());
+        }
         return lines;
     }
 
@@ -220,6 +226,15 @@ public final class SearchRecord {
                 .map(FaultText::name)
                 .collect(Collectors.joining(", "));
         return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
+    }
+
+    /** A line with the main pairs of a workload and a fault family that are untested; none if there is no such pair. */
+    public List<String> neverMet() {
+        return coverage.gaps(millis);
+    }
+
+    public Coverage coverage() {
+        return coverage;
     }
 
     /** A line on how far the crash points got; none if no step was learned. */

@@ -19,9 +19,13 @@ final class Suspects {
     private final List<String> lines = new ArrayList<>();
     private int kept;
 
+    static boolean isSuspect(List<Clause> untested) {
+        return untested.stream().anyMatch(clause -> clause.kind() == Clause.Kind.NO_RECOVERY);
+    }
+
     /** Moves the run to {@code target} if a missing recovery is among what it left untested. */
     void consider(List<Clause> untested, Path run, Path target) throws IOException {
-        if (kept < MAX_KEPT && untested.stream().anyMatch(clause -> clause.kind() == Clause.Kind.NO_RECOVERY)) {
+        if (kept < MAX_KEPT && isSuspect(untested)) {
             kept++;
             Files.move(run, target);
             lines.add("  The cluster of " + target.getFileName()

@@ -131,7 +131,7 @@ final class EpisodesTest {
         assertEquals(Episodes.Kind.MEASURING, episodes.next(2, use).kind());
         assertEquals(Episodes.Kind.BURST, episodes.next(3, use).kind());
         List<List<String>> single = new ArrayList<>();
-        for (int number = 4; number < 24 && single.size() < 4; number++) {
+        for (int number = 4; number < 64 && single.size() < 4; number++) {
             Episodes.Next next = episodes.next(number, use);
             if (next.author() instanceof SingleFaults) {
                 single.add(families(next));
@@ -147,7 +147,7 @@ final class EpisodesTest {
     }
 
     private static List<String> families(Episodes.Next episode) {
-        return episode.fitted().plan().steps().stream()
+        return episode.drawn().draft().steps().stream()
                 .map(step -> FaultKind.of(step.fault()))
                 .map(kind -> FaultFamily.allTemplates().stream()
                         .filter(template -> FaultKind.of(template.sample("n1", "n2")) == kind)

@@ -133,7 +133,8 @@ final class SearchRecordTest {
     @Test
     void aSearchOfCrashPointsMustStrikeOne() {
         SearchRecord search = new SearchRecord();
-        search.add(Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), false, true)), Path.of(""));
+        search.add(
+                Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), false, true, false)), Path.of(""));
         add(search, 9, Conclusion.EXPECTED, "0s +1s kill n1");
         assertEquals(Conclusion.UNKNOWN, search.conclusion());
         assertTrue(search.sentence().contains("no fault struck at a step"), search.sentence());
@@ -142,7 +143,8 @@ final class SearchRecordTest {
     @Test
     void aStoreWithALeaderPassesOnlyAfterAFailover() {
         SearchRecord search = new SearchRecord();
-        search.add(Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), true, false)), Path.of(""));
+        search.add(
+                Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), true, false, false)), Path.of(""));
         add(search, 9, Conclusion.EXPECTED, "0s +1s kill n1");
         add(search, 1, Conclusion.UNKNOWN, "0s +1s kill leader");
         assertEquals(Conclusion.UNKNOWN, search.conclusion());

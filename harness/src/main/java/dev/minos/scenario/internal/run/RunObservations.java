@@ -32,7 +32,11 @@ record RunObservations(
         // What could not be shown when a signal ended a run without end is nobody's fault: to be stopped is its natural
         // end.
         boolean isStopped = isEndless && state.interrupted();
-        List<String> unverified = new ArrayList<>(isStopped ? List.of() : timeline.unshown());
+        // An episode is judged by the faults that took effect, and its search counts no other as tested.
+        boolean dropsFaults = run.setup().drawn()
+                && run.scenario().generated()
+                && !timeline.spans().isEmpty();
+        List<String> unverified = new ArrayList<>(isStopped || dropsFaults ? List.of() : timeline.unshown());
         if (!run.setup().drawn() && !isEndless) {
             timeline.skipped().stream().distinct().forEach(unverified::add);
         } else if (timeline.metNothing()) {

@@ -58,8 +58,12 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
         return new CrashRecord(seen, faults);
     }
 
+    /** Without those that came only before the run, where no fault can strike. */
     public List<String> steps() {
-        return seen.stream().map(one -> one.step().text()).toList();
+        return seen.stream()
+                .filter(one -> one.count() > 0)
+                .map(one -> one.step().text())
+                .toList();
     }
 
     public boolean usedStrictDisk() {

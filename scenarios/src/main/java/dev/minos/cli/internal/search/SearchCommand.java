@@ -292,6 +292,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("episodes", own.episodes());
         document.put("passed", own.passed());
         document.put("situations", own.situations());
+        document.put("neverMet", own.coverage().neverMet());
         document.put(
                 "findings",
                 own.findings().stream().map(SearchRecord.Located::finding).toList());

@@ -101,6 +101,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         }
         line("");
         line(own.sentence());
+        own.neverMet().forEach(pairs -> line("  " + pairs));
         own.reasons().stream()
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));

@@ -13,6 +13,7 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.system.internal.spi.Promises;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
@@ -34,7 +35,8 @@ final class MaelstromSearchTest {
                 List.of(3),
                 Set.of(),
                 false,
-                true);
+                true,
+                Promises.DEFAULT);
     }
 
     /** A hundred, with a failover time of one second. */

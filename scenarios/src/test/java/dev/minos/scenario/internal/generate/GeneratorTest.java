@@ -49,7 +49,7 @@ final class GeneratorTest {
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", text));
             assertNull(scenario.misfit(), text);
             assertTrue(cluster.needs().containsAll(scenario.needs()), text);
-            assertTrue(scenario.breaks() && scenario.plan().steps().size() <= 4, text);
+            assertTrue(scenario.breaks() && scenario.plan().steps().size() <= 5, text);
             assertTrue(hasLeader || !String.join(" ", scenario.plan().lines()).contains("first-leader"), text);
         }
     }
@@ -84,7 +84,8 @@ final class GeneratorTest {
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", text));
             assertNull(scenario.misfit(), text);
             assertTrue(cluster.needs().containsAll(scenario.needs()), text);
-            assertEquals(Set.of("consistent"), scenario.stopAt());
+            assertEquals(
+                    scenario.workload().kind().isOfRegisters() ? Set.of("consistent") : Set.of(), scenario.stopAt());
             assertTrue(
                     hasLeader || scenario.triggers().stream().allMatch(on -> on.event() == Trigger.Event.LEADER), text);
         }
@@ -199,7 +200,7 @@ final class GeneratorTest {
         for (int number = 1; number <= 600; number++) {
             cluster = number % 6 == 0 ? generator.cluster(number) : cluster;
             Generator.Episode episode = generator.draw(number, cluster, speed(1_200, 1_000), combinations::draw);
-            workloads.add(episode.workload());
+            episode.parts().forEach(part -> workloads.add(part.workload()));
             episode.scenario().triggers().forEach(trigger -> events.add(trigger.event()));
             List<String> drawn = episode.scenario().plan().steps().stream()
                     .map(step -> step.fault().line().split(" ", 2)[0])
@@ -217,9 +218,7 @@ final class GeneratorTest {
                         .map(FaultTemplate::verb)
                         .collect(Collectors.toSet()),
                 verbs);
-        assertEquals(
-                EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER, Trigger.Event.WRITE, Trigger.Event.COMMIT)),
-                events);
+        assertEquals(EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER, Trigger.Event.COMMIT)), events);
         Set<String> ofMinosNodes =
                 new HashSet<>(WorkloadSource.builtIn(Catalogue::scenario).keySet());
         ofMinosNodes.remove(WorkloadSource.LOG);

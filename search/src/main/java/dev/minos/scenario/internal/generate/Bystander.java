@@ -21,23 +21,18 @@ public final class Bystander implements Strategy {
     private boolean hasRun;
 
     @Override
-    public double weight(Stage stage) {
+    public double share(Stage stage) {
         ClusterSettings cluster = stage.cluster();
         boolean suits = cluster.nodes() >= 5
                 && !cluster.snapshotsOften()
                 && !cluster.needs().contains(Need.PACKETS);
         boolean deposes =
                 stage.repertoire().reportsLeader() && stage.repertoire().removal() != null;
-        return suits && deposes && stage.speed().failsOverQuickly() ? 0.1 : 0;
+        return suits && deposes && stage.speed().failsOverQuickly() ? (hasRun ? 0.01 : 0.05) : 0;
     }
 
     @Override
-    public boolean hasUntried(Stage stage) {
-        return !hasRun;
-    }
-
-    @Override
-    public Wish wish(Repertoire repertoire) {
+    public Wish wish(Stage usual) {
         return new Wish(5, Set.of(), Snapshots.AS_SHIPPED);
     }
 
@@ -55,7 +50,7 @@ public final class Bystander implements Strategy {
             When when = term == 0 ? When.with(rest) : When.then(rest);
             steps.add(when.on(Event.WRITE, 0, 4 * hold).inject(stage.aim(removal, Alias.IT), hold));
         }
-        return stage.draft(Workloads.stopping(Workloads.trickling(stage.clients())), steps);
+        return new Draft(Flow.TRICKLING, steps);
     }
 
     @Override

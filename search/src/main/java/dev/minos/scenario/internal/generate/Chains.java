@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Need;
-import dev.minos.scenario.Scenario;
 
 /** Many changes of the leader in one episode, with faults around each election. This finds most mistakes in consensus. */
 public final class Chains implements Strategy {
@@ -15,24 +14,23 @@ public final class Chains implements Strategy {
                 && stage.faults().stream().anyMatch(ChainPlan::suits);
     }
 
-    @Override
-    public double weight(Stage stage) {
-        return suit(stage) ? 10 : 0;
-    }
-
     /** Without a leader, their faults have no elections to aim at. */
     @Override
     public double share(Stage stage) {
-        return stage.repertoire().reportsLeader() ? 0.45 : 0.2;
+        return !suit(stage) ? 0 : stage.repertoire().reportsLeader() ? 0.6 : 0.25;
+    }
+
+    @Override
+    public boolean aimsAtElections() {
+        return true;
     }
 
     @Override
     public Draft draw(Stage stage) {
         long election = stage.speed().inChains().toMillis();
-        Scenario usual = stage.clients(stage.repertoire().mainWorkload(), election);
-        Scenario clients = Workloads.spread(usual, stage.cluster().isRelaxed(), stage.choices());
+
         // Long enough to pay for the final reads, and short enough that they find what a later fault would repair.
         long length = Math.min(30_000, 3_000 + 12 * election);
-        return stage.draft(Workloads.stopping(clients), new ChainPlan(stage).steps(length));
+        return new Draft(Flow.SPREAD, new ChainPlan(stage).steps(length));
     }
 }

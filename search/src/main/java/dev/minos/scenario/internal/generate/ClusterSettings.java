@@ -60,9 +60,11 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         Set<Need> needs = isUntried ? Set.of() : needs(repertoire, choices, speed, wish);
         int nodes = choices.leastTried(
                 needs.contains(Need.DISK) ? "nodes with disks" : "nodes",
-                Choices.preferring(sizes.isEmpty() ? repertoire.sizes() : sizes, size -> size == wish.nodes()),
+                Choices.preferring(
+                        Choices.preferring(sizes.isEmpty() ? repertoire.sizes() : sizes, size -> size == wish.nodes()),
+                        size -> size > 1),
                 String::valueOf,
-                size -> size == 1 ? 0.03 : size.equals(repertoire.sizes().get(0)) ? 1 : 0.12);
+                size -> size.equals(repertoire.sizes().get(0)) ? 1 : 0.12);
         // A deposed leader believes in its lease for a part of the timeout. In a very short one, no request completes.
         boolean isRelaxed = shortestTimeout > 0
                 && speed.election().toMillis() < QUICK_ELECTION_MILLIS
@@ -83,10 +85,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             String least = repertoire.options().contains("failpoints") ? "10" : "3";
             List<String> intervals = Choices.preferring(
                     isLight ? List.of("10000", least, "20", DEFAULT) : List.of("30", DEFAULT, "10", "300"),
-                    one -> wish.snapshots()
-                                    == Snapshots.ANY // With the shortest, a node on a FUSE disk does little but take
-                            // snapshots.
-                            || (isFrequent(one) && !one.equals(least)));
+                    // With the shortest, a node on a FUSE disk does little but take snapshots.
+                    one -> wish.snapshots() == Snapshots.ANY
+                            ? !(needs.contains(Need.DISK) && one.equals(least))
+                            : isFrequent(one) && !one.equals(least));
             String every = choices.leastTried("snapshot-every" + (isLight ? " with " + needs : ""), intervals, 0.7);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.

@@ -5,7 +5,6 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One to three random faults under any workload, of which each later one is placed in relation to the one before, and
+ * One to three random faults, of which each later one is placed in relation to the one before, and
  * sometimes a degraded network or disk behind them.
  */
 public final class Combinations implements Strategy {
@@ -61,9 +60,8 @@ public final class Combinations implements Strategy {
 
     /** It is never 0, so that every cluster has something to run. */
     @Override
-    public double weight(Stage stage) {
-        int workloads = stage.repertoire().workloads().size();
-        return stage.anytimeFaults().isEmpty() ? 0.01 : Chains.suit(stage) ? workloads : 10;
+    public double share(Stage stage) {
+        return stage.anytimeFaults().isEmpty() ? 0.001 : stage.elects() && Chains.suit(stage) ? 0.1 : 0.3;
     }
 
     @Override
@@ -72,18 +70,14 @@ public final class Combinations implements Strategy {
     }
 
     Draft draw(Stage stage, int rounds) {
-        String workload = stage.anyWorkload();
-        Scenario clients = stage.clients(workload, stage.failover());
-        // The other workloads are there for their operations, registers for the combinations of faults.
-        boolean isMain = workload.equals(stage.repertoire().mainWorkload());
-        List<Integer> counts = isMain ? List.of(2, 1, 3) : List.of(1, 2);
+
         List<Plan.Step> steps = new ArrayList<>();
         for (int round = 0; round < rounds && !stage.anytimeFaults().isEmpty(); round++) {
             When start = When.then(round == 0 ? 0 : stage.speed().margin().toMillis());
-            int count = stage.choices().leastTried("steps " + isMain, counts, isMain ? 0.75 : 0.4);
-            steps.addAll(new Round(stage, clients).steps(start, count));
+            int count = stage.choices().leastTried("steps", List.of(2, 1, 3), 0.75);
+            steps.addAll(new Round(stage).steps(start, count));
         }
-        return stage.draft(workload, clients, steps);
+        return new Draft(Flow.USUAL, steps);
     }
 
     /** After more than two faults, it is unknown which one has caused a line. */
@@ -128,14 +122,14 @@ public final class Combinations implements Strategy {
         private final List<FaultTemplate> drawn = new ArrayList<>();
         private long length;
 
-        Round(Stage stage, Scenario clients) {
+        Round(Stage stage) {
             this.stage = stage;
             repertoire = stage.repertoire();
             choices = stage.choices();
             nodes = stage.nodes();
             failover = stage.failover();
             scale = stage.scale();
-            hasBusiest = Generator.aimsAtBusiest(clients);
+            hasBusiest = stage.aimsAtBusiest();
         }
 
         List<Plan.Step> steps(When start, int count) {
@@ -301,6 +295,9 @@ public final class Combinations implements Strategy {
             } else if (service != null) {
                 // A lease that a service holds must have time to end.
                 hold = choices.between(failover * 0.7, failover * 1.5);
+            } else if (repertoire.promises().tolerates() == 0) {
+                // No write is owed meanwhile, but the fault should sometimes outlast the store's own timeouts.
+                hold = choices.between(effect.restarts() ? 50 : 400, (double) Generator.LONGEST_SCALE_MILLIS);
             } else if (!effect.leavesQuorum() || (nodes.size() < 3 && services.isEmpty())) {
                 hold = effect.restarts() ? choices.between(50, 300) : choices.between(failover * 0.7, failover * 2.0);
             } else if (next == Relation.HANDOVER) {

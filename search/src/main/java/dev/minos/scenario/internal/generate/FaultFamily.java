@@ -7,12 +7,12 @@ import static dev.minos.scenario.internal.generate.FaultTemplate.Effect.INSTANT;
 import static dev.minos.scenario.internal.generate.FaultTemplate.Effect.REMOVES;
 import static dev.minos.scenario.internal.generate.FaultTemplate.Effect.REMOVES_QUORUM;
 
-import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The faults that are generated. The weights are estimates of how often a kind of fault triggers a bug, for the time
@@ -36,7 +36,8 @@ public enum FaultFamily {
             CRASHES.of(1.5, 5, FaultKind.KILL, Shape.PAIR),
             CRASHES_QUORUM.of(2, 2, FaultKind.KILL, Shape.OTHER, "all"),
             CRASHES_QUORUM.of(1, 3, FaultKind.KILL, Shape.OTHER, "majority"),
-            CRASHES.of(0.5, 1, FaultKind.STOP, Shape.NODE)),
+            CRASHES.of(0.5, 1, FaultKind.STOP, Shape.NODE),
+            CRASHES_QUORUM.of(0.5, 2, FaultKind.STOP, Shape.OTHER, "all")),
     PAUSE(
             2,
             REMOVES.of(4, 1, FaultKind.PAUSE, Shape.NODE),
@@ -128,8 +129,15 @@ public enum FaultFamily {
                 .toList();
     }
 
-    boolean has(Fault fault) {
-        return templates.stream().anyMatch(template -> template.kind() == FaultKind.of(fault));
+    /** Empty for a kind that is never drawn. */
+    static Optional<FaultFamily> of(FaultKind kind) {
+        return Arrays.stream(values()).filter(family -> family.has(kind)).findFirst();
+    }
+
+    boolean has(FaultKind kind) {
+        return this == ADMIN
+                ? kind == FaultKind.ADMIN
+                : templates.stream().anyMatch(template -> template.kind() == kind);
     }
 
     public static FaultFamily of(FaultTemplate template) {

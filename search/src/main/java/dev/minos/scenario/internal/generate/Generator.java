@@ -5,11 +5,11 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
-import dev.minos.system.internal.spi.MaelstromTasks;
+import dev.minos.scenario.internal.reuse.WarmCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -37,14 +37,31 @@ public final class Generator {
     private static final Duration UNSEEN_FAILOVER = Duration.ofSeconds(10);
 
     private final Choices choices = new Choices();
+    private final Pairs pairs = new Pairs();
     private final long seed;
     private Repertoire repertoire;
 
     /**
+     * One workload of an episode.
+     *
      * @param scenario with the standard read modes, unless its workload came from a user
+     * @param valueBytes the largest value, if the store takes it; 0 for values without padding
+     */
+    public record Part(String workload, Scenario scenario, int valueBytes) {}
+
+    /**
+     * @param parts they run at once; the faults follow the writes of the first
      * @param choices names what was chosen for it, and for its cluster if it is the first there
      */
-    public record Episode(Scenario scenario, String workload, boolean needsFreshStart, List<String> choices) {}
+    public record Episode(long number, Strategy.Draft draft, List<Part> parts, List<String> choices) {
+        public Scenario scenario() {
+            return parts.get(0).scenario();
+        }
+
+        public String workload() {
+            return parts.get(0).workload();
+        }
+    }
 
     /**
      * How fast the store is.
@@ -78,7 +95,7 @@ public final class Generator {
         }
 
         /** Whether it is so quick that even very frequent snapshots should cost them little. */
-        boolean isLight() {
+        public boolean isLight() {
             return restart.toMillis() < 800 || election.toMillis() < ClusterSettings.QUICK_ELECTION_MILLIS;
         }
     }
@@ -97,6 +114,10 @@ public final class Generator {
 
     public Repertoire repertoire() {
         return repertoire;
+    }
+
+    public Pairs pairs() {
+        return pairs;
     }
 
     /** From now on, only these faults are drawn. */
@@ -132,17 +153,33 @@ public final class Generator {
     }
 
     public Stage stage(ClusterSettings cluster, Speed speed) {
-        return new Stage(repertoire, cluster, speed, choices);
+        return new Stage(repertoire, cluster, speed, choices, pairs);
     }
 
     public Episode draw(long number, ClusterSettings cluster, Speed speed, Function<Stage, Strategy.Draft> strategy) {
         reseed(number);
-        return numbered(number, strategy.apply(stage(cluster, speed)));
+        Stage stage = stage(cluster, speed);
+        Strategy.Draft draft = strategy.apply(stage);
+        Strategy.Draft whole = new Composer(stage).withRestart(draft);
+        List<String> workloads = pairs.choose(stage, whole, name -> WarmCluster.canAccompany(stage.sample(name)));
+        Episode episode = compose(number, stage, whole, workloads);
+        return new Episode(number, draft, episode.parts(), episode.choices());
     }
 
-    /** So many {@link Combinations} in a row, for a store whose {@link Speed} is not measured. */
+    /** A moment of contention, without a fault. */
+    public Episode burst(long number, ClusterSettings cluster, Speed speed, String workload) {
+        reseed(number);
+        return compose(number, stage(cluster, speed), new Strategy.Draft(Flow.BURST, List.of()), List.of(workload));
+    }
+
+    /** So many {@link Combinations} in a row under one workload, for a store whose {@link Speed} is not measured. */
     public Episode episode(long number, ClusterSettings cluster, Duration failover, Duration margin, int rounds) {
-        return draw(number, cluster, Speed.assumed(failover, margin), stage -> new Combinations().draw(stage, rounds));
+        reseed(number);
+        Stage stage = stage(cluster, Speed.assumed(failover, margin));
+        List<String> names = stage.workloads();
+        String workload =
+                choices.leastTried("workload", names, name -> name, name -> name.equals(mainWorkload()) ? 4 : 1);
+        return compose(number, stage, new Combinations().draw(stage, rounds), List.of(workload));
     }
 
     /**
@@ -161,15 +198,12 @@ public final class Generator {
         long longest = wait.longest().toMillis();
         Stage stage = stage(cluster, Speed.assumed(Duration.ofMillis(longest * 3 / 20), Duration.ofMillis(500)));
         long usual = USUAL_FAILOVER.toMillis();
-        // Clients that give up early notice the end of the failover at once.
-        Scenario clients = stage.clients(mainWorkload(), usual / 12);
-        WorkloadKind kind = clients.workload().kind();
-        if (kind.word().equals(MaelstromTasks.WORKLOAD) && !kind.takesFreshKeys()) {
+        if (repertoire.carriesMessages() && !stage.aimsAtBusiest()) {
             return null;
         }
         String target = repertoire.reportsLeader()
                 ? "first-leader"
-                : node == 0 && aimsAtBusiest(clients) ? Alias.BUSIEST : "n" + (repertoire.firstNode() + node);
+                : node == 0 && stage.aimsAtBusiest() ? Alias.BUSIEST : "n" + (repertoire.firstNode() + node);
         Fault away = fault.at(target, target, usual, choices);
         // A step cannot end at an event, but the same fault can take over there.
         When elected = When.instead(0).on(Event.NEW_LEADER, 0, longest);
@@ -177,21 +211,21 @@ public final class Generator {
         List<Plan.Step> steps = wait.forNewLeader() && repertoire.reportsLeader()
                 ? List.of(When.then(0).inject(away, longest), elected.inject(away, usual, 30, longest))
                 : List.of(When.then(0).inject(away, least, 30, longest));
-        return numbered(number, stage.draft(clients, steps));
+        return compose(number, stage, new Strategy.Draft(Flow.IMPATIENT, steps), List.of(mainWorkload()));
     }
 
-    /** A Maelstrom store reports no leader, but its messages show one. */
-    static boolean aimsAtBusiest(Scenario clients) {
-        WorkloadKind kind = clients.workload().kind();
-        return kind.word().equals(MaelstromTasks.WORKLOAD) && kind.takesFreshKeys();
-    }
-
-    private Episode numbered(long number, Strategy.Draft drawn) {
-        Scenario scenario = ScenarioBuilder.of(drawn.scenario(), draft -> {
-            draft.name = "episode-" + number;
-            draft.seed = choices.seed();
-        });
-        return new Episode(scenario, drawn.workload(), drawn.needsFreshStart(), choices.takeRecent());
+    private Episode compose(long number, Stage stage, Strategy.Draft faults, List<String> workloads) {
+        long own = choices.seed();
+        List<Part> parts = new ArrayList<>();
+        for (String workload : workloads) {
+            Part part = new Composer(stage).part(workload, faults, workloads.size() == 1);
+            Scenario numbered = ScenarioBuilder.of(part.scenario(), draft -> {
+                draft.name = "episode-" + number;
+                draft.seed = own;
+            });
+            parts.add(new Part(workload, numbered, part.valueBytes()));
+        }
+        return new Episode(number, faults, parts, choices.takeRecent());
     }
 
     public String mainWorkload() {

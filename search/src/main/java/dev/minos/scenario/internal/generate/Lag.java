@@ -5,7 +5,6 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
 import dev.minos.scenario.internal.result.RunEvents;
@@ -31,13 +30,16 @@ public final class Lag implements Strategy {
     private boolean isHopeless;
 
     @Override
-    public double weight(Stage stage) {
+    public double share(Stage stage) {
         boolean suits = stage.cluster().nodes() >= 3 && stage.cluster().snapshotsOften();
-        return suits && stage.repertoire().removal() != null && (isEnough || !isHopeless) ? 0.3 : 0;
+        boolean mayWork = suits
+                && stage.repertoire().removal() != null
+                && stage.repertoire().promises().tolerates() != 0
+                && (isEnough || !isHopeless);
+        return !mayWork ? 0 : hasUntried(stage) ? 0.2 : 0.02;
     }
 
-    @Override
-    public boolean hasUntried(Stage stage) {
+    boolean hasUntried(Stage stage) {
         return !isEnough || (crashes < EARLY_CRASHES && canCrash(stage));
     }
 
@@ -47,7 +49,7 @@ public final class Lag implements Strategy {
     }
 
     @Override
-    public Wish wish(Repertoire repertoire) {
+    public Wish wish(Stage usual) {
         return new Wish(3, isEnough ? Set.of(Need.DISK) : null, Snapshots.FREQUENT);
     }
 
@@ -67,14 +69,12 @@ public final class Lag implements Strategy {
             When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
             steps.add(installing.inject(Fault.parse("kill it"), 100));
         }
-        Scenario clients = Workloads.stopping(stage.clients());
-        return writes > SHORTEST ? stage.filled(clients, steps) : stage.draft(clients, steps);
+        return new Draft(Flow.FILLING, steps);
     }
 
     @Override
     public boolean ended(Outcome own) {
-        int lag = Objects.requireNonNull(own.scenario().plan().steps().get(0).until())
-                .writes();
+        int lag = Objects.requireNonNull(own.draft().steps().get(0).until()).writes();
         List<RunEvents.Event> snapshots = own.events().events().stream()
                 .filter(event -> event.kind().equals(Event.SNAPSHOT.text()))
                 .toList();

@@ -45,17 +45,12 @@ public final class Operations implements Strategy {
     }
 
     @Override
-    public double weight(Stage stage) {
-        return possible(stage).isEmpty() ? 0 : 3;
+    public double share(Stage stage) {
+        return possible(stage).isEmpty() ? 0 : untried(stage).findAny().isPresent() ? 0.2 : 0.07;
     }
 
     @Override
-    public boolean hasUntried(Stage stage) {
-        return untried(stage).findAny().isPresent();
-    }
-
-    @Override
-    public Wish wish(Repertoire repertoire) {
+    public Wish wish(Stage usual) {
         return new Wish(0, Set.of(Need.DISK), Snapshots.ANY);
     }
 
@@ -64,14 +59,14 @@ public final class Operations implements Strategy {
         Meeting first = untried(stage).findFirst().orElse(null);
         if (first != null) {
             tried.add(first);
-            return stage.draft(stage.clients(), steps(stage, first.operation(), stage.faults(first.crash())));
+            return new Draft(Flow.LASTING, steps(stage, first.operation(), stage.faults(first.crash())));
         }
         AdminFault next = stage.choices().leastTried("operation", possible(stage), AdminFault::operation, any -> 1);
         List<FaultTemplate> strikes = stage.anytimeFaults().stream()
                 .filter(fault -> STRIKES.containsKey(FaultFamily.of(fault)))
                 .toList();
-        String workload = stage.anyWorkload();
-        return stage.draft(workload, stage.clients(workload, stage.failover()), steps(stage, next, strikes));
+
+        return new Draft(Flow.USUAL, steps(stage, next, strikes));
     }
 
     private static List<Plan.Step> steps(Stage stage, AdminFault operation, List<FaultTemplate> strikes) {

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
+import dev.minos.system.internal.spi.Promises;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,8 @@ public record Repertoire(
         List<Integer> sizes,
         Set<String> options,
         boolean reportsLeader,
-        boolean carriesMessages) {
+        boolean carriesMessages,
+        Promises promises) {
     public static final List<Integer> SIZES = List.of(3, 5, 1);
 
     /** The node options that are varied, or that faults need. */
@@ -61,17 +63,30 @@ public record Repertoire(
                 SIZES,
                 SETTINGS,
                 true,
-                false);
+                false,
+                Promises.DEFAULT);
     }
 
     /** @param nodes 0 for any number */
     public Repertoire forCluster(int nodes, boolean hasLeader) {
         return new Repertoire(
-                workloads, faults, events, nodes == 0 ? sizes : List.of(nodes), options, hasLeader, carriesMessages);
+                workloads,
+                faults,
+                events,
+                nodes == 0 ? sizes : List.of(nodes),
+                options,
+                hasLeader,
+                carriesMessages,
+                promises);
     }
 
     public Repertoire withFaults(List<FaultTemplate> others) {
-        return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages);
+        return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages, promises);
+    }
+
+    /** Whether the store promises that other nodes take over from any lost one, with all writes. */
+    public boolean failsOver() {
+        return promises.failsOverSafely() && promises.tolerates() != 0;
     }
 
     public String mainWorkload() {

@@ -2,20 +2,18 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Timing;
-import dev.minos.scenario.internal.file.ScenarioBuilder;
-import java.time.Duration;
+import dev.minos.system.internal.spi.Promises;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The store and the cluster for which an episode is drawn. Plain numbers are milliseconds. */
-public record Stage(Repertoire repertoire, ClusterSettings cluster, Generator.Speed speed, Choices choices) {
+public record Stage(
+        Repertoire repertoire, ClusterSettings cluster, Generator.Speed speed, Choices choices, Pairs pairs) {
     public long failover() {
         return speed.failover().toMillis();
     }
@@ -60,52 +58,60 @@ public record Stage(Repertoire repertoire, ClusterSettings cluster, Generator.Sp
         return fault.at(node, other(node), failover(), choices);
     }
 
-    /** Registers get the most episodes: most kinds of bug show in them, and their explanations are the shortest. */
-    String anyWorkload() {
-        Set<String> names = repertoire.workloads().keySet();
-        String registers = WorkloadSource.REGISTERS;
-        double weight = Math.max(2, names.size() / 2.0);
-        // The other workloads need a single group.
-        return cluster.options().containsKey("groups") && names.contains(registers)
-                ? registers
-                : choices.leastTried("workload", names, name -> name, name -> name.equals(registers) ? weight : 1);
+    /** Whether this is a single node of a store that also runs on more. */
+    public boolean isSpare() {
+        return cluster.nodes() == 1 && Collections.max(repertoire.sizes()) > 1;
     }
 
-    /** Those of the main workload. */
-    public Scenario clients() {
-        return clients(repertoire.mainWorkload(), failover());
+    /** Whether the store holds elections, so that faults around them deserve much of the time. */
+    public boolean elects() {
+        return repertoire.failsOver()
+                && repertoire.reportsLeader()
+                && repertoire.sizes().get(0) > 1;
     }
 
-    Scenario clients(String workload, long failover) {
-        return Objects.requireNonNull(repertoire.workloads().get(workload)).draw(cluster.nodes(), failover, choices);
+    /** From the start of a node until it should take writes. */
+    public long serving() {
+        return speed.restart().toMillis()
+                + (repertoire.reportsLeader() ? speed.election().toMillis() : 0);
     }
 
-    /** An episode of the main workload. */
-    public Strategy.Draft draft(Scenario clients, List<Plan.Step> steps) {
-        return draft(repertoire.mainWorkload(), clients, steps);
+    /** After the step before, once the store has taken writes again for so long. */
+    When afterWrites(long millis) {
+        return repertoire.events().contains(Trigger.Event.WRITE)
+                ? When.then(0).on(Trigger.Event.WRITE, millis, 3_000 + 2 * serving() + 2 * failover())
+                : When.then(serving() + millis);
     }
 
-    /** The same with more writers, which get time to write many keys before the first fault. */
-    public Strategy.Draft filled(Scenario clients, List<Plan.Step> steps) {
-        Duration warmUp = Collections.max(List.of(speed.margin(), Duration.ofSeconds(1)));
-        return draft(Workloads.filling(clients), steps).timed(warmUp, Timing.AS_PLANNED);
+    /** Those of a kill, a power failure and a stop that the search may use on one node, and the store survives on all. */
+    List<FaultTemplate> crashes() {
+        return anytimeFaults().stream()
+                .filter(fault -> fault.shape() == FaultTemplate.Shape.NODE
+                        && fault.effect().restarts()
+                        && !fault.losesData())
+                .filter(any -> repertoire.promises().survives().contains(Promises.Hazard.CRASH))
+                .toList();
     }
 
-    Strategy.Draft draft(String workload, Scenario clients, List<Plan.Step> steps) {
-        // A change of members needs a majority of the old and of the new ones.
-        boolean changesMembers = steps.stream().anyMatch(step -> FaultFamily.MEMBERSHIP.has(step.fault()));
-        Duration recovery = Duration.ofMillis(Math.max(5 * failover(), changesMembers ? 25_000 : 0));
-        Duration within = Collections.max(List.of(clients.timing().recoverWithin(), recovery));
-        Duration time = steps.isEmpty() ? Duration.ofSeconds(3) : Timing.AS_PLANNED;
-        Scenario scenario = ScenarioBuilder.of(clients, draft -> {
-            draft.timing = new Timing(speed.margin(), time, speed.margin(), within, false);
-            draft.schedule = List.of();
-            draft.plan = new Plan(steps);
-            draft.until = null;
-            draft.evidence = List.of();
-            draft.reach = List.of();
-            draft.nodeOptions = cluster.options();
-        });
-        return new Strategy.Draft(workload, scenario, false);
+    /** A Maelstrom store reports no leader, but its messages show one. */
+    boolean aimsAtBusiest() {
+        return repertoire.carriesMessages()
+                && sample(repertoire.mainWorkload()).workload().kind().takesFreshKeys();
+    }
+
+    /** Those that the cluster supports. All but registers need a single group. */
+    List<String> workloads() {
+        return Choices.preferring(
+                List.copyOf(repertoire.workloads().keySet()),
+                name -> !cluster.options().containsKey("groups") || name.equals(WorkloadSource.REGISTERS));
+    }
+
+    /** Clients of the workload, for which no choice is counted. */
+    Scenario sample(String workload) {
+        return source(workload).draw(cluster.nodes(), failover(), new Choices());
+    }
+
+    WorkloadSource source(String workload) {
+        return Objects.requireNonNull(repertoire.workloads().get(workload));
     }
 }

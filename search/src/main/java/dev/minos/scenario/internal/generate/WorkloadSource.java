@@ -11,6 +11,7 @@ import java.util.function.Function;
 public interface WorkloadSource {
     String REGISTERS = "registers";
     String LOG = "log";
+    List<String> TRANSACTIONS = List.of("list-append", "rw-register", "bank");
 
     /**
      * A scenario whose workload and expectations are used; its faults, times and node options are not.

@@ -10,6 +10,7 @@ import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 public final class Workloads {
     public static final String DESCRIPTION = "Random faults, clients and settings.";
 
-    private static final int MANY_KEYS = 200;
     private static final OperationKind READ = OperationKind.of("read");
 
     private Workloads() {}
@@ -34,9 +34,7 @@ public final class Workloads {
             // A client expects the value that it last saw.
             mix.put(READ.inMode("consistent"), 3);
         }
-        if (choices.chance(0.7)) {
-            mix.put(OperationKind.of("delete"), choices.any(List.of(1, 3)));
-        }
+
         int perNode = nodes == 1 ? 6 : choices.any(List.of(1, 2, 3));
         int rate = (int) Math.max(5, choices.between(100, 400) / ((long) nodes * perNode));
         List<ClientGroup> groups = new ArrayList<>();
@@ -45,10 +43,10 @@ public final class Workloads {
         groups.add(new ClientGroup(nodes * choices.any(List.of(1, 3)), 10, Map.of(OperationKind.of("write"), 1)));
         groups.add(new ClientGroup(nodes * perNode, rate, Map.of(READ.inMode("consistent"), 1)));
         groups.add(new ClientGroup(nodes, 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1)));
-        int keys = choices.leastTried("keys", List.of(3, 30, 1, 10, 100), 0.8);
+
         return of(
                 nodes,
-                new Workload(keys, timeout(failover, choices), groups),
+                new Workload(3, timeout(failover, choices), groups),
                 Map.of("consistent", Expectation.LINEARIZABLE, "default", Expectation.ANY, "stale", Expectation.ANY));
     }
 
@@ -58,20 +56,16 @@ public final class Workloads {
         Workload usual = builtIn.workload();
         boolean isTransactional = usual.kind().needs().contains(Capability.TRANSACTIONS);
         // Transactions show anomalies only when they conflict.
-        int keys = isTransactional ? choices.any(List.of(3, 4, 8)) : usual.keys();
+
         double factor = isTransactional ? choices.any(List.of(1.5, 3.0)) : choices.any(List.of(0.5, 1.0));
-        List<ClientGroup> groups = usual.groups().stream()
+        Scenario varied = with(builtIn, timeout(failover, choices), scaled(usual.groups(), factor));
+        return of(nodes, varied.workload(), builtIn.expectations());
+    }
+
+    static List<ClientGroup> scaled(List<ClientGroup> groups, double factor) {
+        return groups.stream()
                 .map(group -> new ClientGroup(group.clients(), (int) Math.ceil(group.rate() * factor), group.mix()))
                 .toList();
-        Workload workload = new Workload(
-                usual.kind(),
-                keys,
-                timeout(failover, choices),
-                groups,
-                usual.levels(),
-                usual.systemModes(),
-                usual.maxStaleness());
-        return of(nodes, workload, builtIn.expectations());
     }
 
     /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
@@ -86,90 +80,19 @@ public final class Workloads {
     }
 
     public static Scenario withTimeout(Scenario scenario, Duration timeout) {
-        Workload old = scenario.workload();
-        return with(scenario, old.keys(), timeout, old.groups());
+        return with(scenario, timeout, scenario.workload().groups());
     }
 
-    /** After a violation, such a scenario does not wait for its replicas to converge. */
-    public static Scenario stopping(Scenario scenario) {
-        return scenario.workload().kind().isOfRegisters() ? scenario.withStopAtViolation() : scenario;
-    }
-
-    /**
-     * Many slow clients, so that some still have a request to send while the others wait for a node that is away. A
-     * deposed leader thus collects a long tail, and a new one has work at once.
-     *
-     * @param isRelaxed whether a deposed leader lingers, so that more reads should reach it
-     */
-    static Scenario spread(Scenario clients, boolean isRelaxed, Choices choices) {
-        if (!areOurRegisters(clients)) {
-            return clients;
-        }
-        Workload old = clients.workload();
-        int nodes = clients.nodes();
-        int writers = nodes * choices.leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), 0.6);
-        Map<OperationKind, Integer> reads = Map.of(READ.inMode("consistent"), 1);
-        Map<OperationKind, Integer> mixed = old.groups().get(0).mix();
-        // The clients of a group send at the same moments, so the rates have no common divisor.
-        List<ClientGroup> groups = List.of(
-                new ClientGroup(writers, 13, mixed),
-                new ClientGroup(writers, 7, mixed),
-                new ClientGroup(writers, 5, Map.of(OperationKind.of("write"), 1)),
-                new ClientGroup(writers, 3, Map.of(OperationKind.of("write"), 1)),
-                new ClientGroup(nodes, isRelaxed ? 61 : 23, reads),
-                new ClientGroup(2 * nodes, 11, reads),
-                old.groups().get(old.groups().size() - 1));
-        // With few keys, the tail of a log overwrites what was lost. With many, no read meets the few newer writes.
-        int keys = choices.leastTried("keys of chains", List.of(24, 60, 6, 2), 0.7);
-        return with(clients, keys, old.timeout(), groups);
-    }
-
-    /** More writers, on so many keys that later writes do not repair what a node has lost. */
-    public static Scenario filling(Scenario clients) {
-        if (!areOurRegisters(clients)) {
-            return clients;
-        }
-        Workload old = clients.workload();
-        Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 3, OperationKind.of("delete"), 1);
-        List<ClientGroup> groups = new ArrayList<>(old.groups());
-        groups.add(new ClientGroup(3 * Math.max(3, clients.nodes()), 37, mix));
-        return with(clients, MANY_KEYS, old.timeout(), groups);
-    }
-
-    /** More reads than writes, on so many keys that a single lost write is read before another replaces it. */
-    public static Scenario lasting(Scenario clients) {
-        if (!areOurRegisters(clients)) {
-            return clients;
-        }
-        int count = Math.max(3, clients.nodes());
-        List<ClientGroup> groups = List.of(
-                new ClientGroup(2 * count, 17, Map.of(OperationKind.of("write"), 5, OperationKind.of("delete"), 1)),
-                new ClientGroup(count, 53, Map.of(READ.inMode("consistent"), 1)),
-                new ClientGroup(count, 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1)));
-        return with(clients, MANY_KEYS, clients.workload().timeout(), groups);
-    }
-
-    /** So few requests that a node which was away for long still gets them from a log, and none repairs another. */
-    static Scenario trickling(Scenario clients) {
-        if (!areOurRegisters(clients)) {
-            return clients;
-        }
-        List<ClientGroup> groups = List.of(
-                new ClientGroup(clients.nodes(), 3, Map.of(OperationKind.of("write"), 1)),
-                new ClientGroup(clients.nodes(), 2, Map.of(READ.inMode("consistent"), 1)),
-                new ClientGroup(clients.nodes(), 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1)));
-        return with(clients, MANY_KEYS, clients.workload().timeout(), groups);
-    }
-
-    private static boolean areOurRegisters(Scenario clients) {
+    /** The clients of a user's scenario stay as they are, and those of a Maelstrom program as their source drew them. */
+    static boolean mayVary(Scenario clients) {
         return clients.description().equals(DESCRIPTION)
-                && clients.workload().kind().isOfRegisters();
+                && !clients.workload().kind().word().equals(MaelstromTasks.WORKLOAD);
     }
 
-    static Scenario with(Scenario clients, int keys, Duration timeout, List<ClientGroup> groups) {
+    static Scenario with(Scenario clients, Duration timeout, List<ClientGroup> groups) {
         Workload old = clients.workload();
-        Workload workload =
-                new Workload(old.kind(), keys, timeout, groups, old.levels(), old.systemModes(), old.maxStaleness());
+        Workload workload = new Workload(
+                old.kind(), old.keys(), timeout, groups, old.levels(), old.systemModes(), old.maxStaleness());
         return ScenarioBuilder.of(clients, draft -> draft.workload = workload);
     }
 

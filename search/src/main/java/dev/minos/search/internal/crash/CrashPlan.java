@@ -10,15 +10,12 @@ import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
-import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Timing;
+import dev.minos.scenario.internal.generate.Flow;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.When;
-import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.system.internal.spi.Promises;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +44,7 @@ final class CrashPlan {
     private final List<Plan.Step> steps = new ArrayList<>();
     private final Set<Fault> rehearsed = new HashSet<>();
     private boolean needsLoad;
+    private long waiting;
 
     CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map, List<Crash> possible) {
         this.possible = possible;
@@ -74,7 +72,7 @@ final class CrashPlan {
 
     /** Shows the steps of the load, of each operation, and of recovery. */
     Strategy.Draft survey(boolean withOperations) {
-        long wait = stage.cluster().snapshotsOften() ? 0 : SURVEY;
+        long wait = stage.cluster().snapshotsOften() ? SURVEY / 4 : SURVEY;
         for (AdminFault operation : rules.operations()) {
             if (withOperations && operation.target() == Target.Role.ONE) {
                 steps.add(When.then(wait).inject(operation, 1));
@@ -83,10 +81,7 @@ final class CrashPlan {
             }
         }
         steps.add(When.then(wait).inject(restart(Target.Role.ALL), 1));
-        Scenario clients = Workloads.stopping(stage.clients());
-        return stage.cluster().snapshotsOften()
-                ? stage.draft(Workloads.lasting(clients), steps).timed(Duration.ofSeconds(1), Timing.AS_PLANNED)
-                : stage.filled(clients, steps);
+        return new Strategy.Draft(stage.cluster().snapshotsOften() ? Flow.LASTING : Flow.FILLING, steps);
     }
 
     /** Strikes the step, lets the node write on, and makes it read its files once more. */
@@ -152,6 +147,7 @@ final class CrashPlan {
         }
         // A step of a plan waits for one event only.
         When armed = when.trigger() == null ? when : When.then(map.isBusy(step) ? serving() : WRITING);
+        waiting += limit;
         return armed.on(Trigger.Event.FILE, step.text(), 0, limit);
     }
 
@@ -183,8 +179,17 @@ final class CrashPlan {
             steps.add(When.instead(lag).inject(restart(IT), WRITING));
             steps.add(When.with(0).inject(new Isolate(Target.of(Alias.other(2))), lag, 20, patience()));
         }
-        Scenario clients = Workloads.stopping(stage.clients());
-        return stage.draft(needsLoad ? Workloads.filling(clients) : Workloads.lasting(clients), steps);
+        return new Strategy.Draft(needsLoad ? Flow.FILLING : Flow.LASTING, steps);
+    }
+
+    /** Whether the steps so far would waste much time if none of them came. */
+    boolean mayWaitLong() {
+        return waiting > 3 * LONGEST_WAIT;
+    }
+
+    /** Whether other nodes can make up for what one has lost. */
+    boolean hasReplicas() {
+        return !isSingle() && rules.promises().tolerates() != 0;
     }
 
     private Fault restart(Target target) {
@@ -192,13 +197,11 @@ final class CrashPlan {
     }
 
     private long serving() {
-        return WRITING
-                + stage.speed().restart().toMillis()
-                + (stage.repertoire().reportsLeader() ? stage.speed().election().toMillis() : 0);
+        return WRITING + stage.serving();
     }
 
     private long patience() {
-        return 500 + 2 * serving() + (isSingle() ? 0 : stage.failover());
+        return 500 + 2 * serving() + (hasReplicas() ? stage.scale() : 0);
     }
 
     private boolean isSingle() {

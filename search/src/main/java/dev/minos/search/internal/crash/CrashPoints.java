@@ -2,14 +2,12 @@ package dev.minos.search.internal.crash;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
-import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
-import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.shrink.CrashRecord;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,7 +47,7 @@ public final class CrashPoints implements Strategy {
     private final Map<Visit, Integer> tried = new HashMap<>();
     private final Map<FileStep, Integer> visited = new HashMap<>();
     private final Map<String, Integer> acted = new HashMap<>();
-    private final Map<Plan, List<Visit>> running = new HashMap<>();
+    private final IdentityHashMap<Draft, List<Visit>> running = new IdentityHashMap<>();
 
     /** The faults that earlier searches have struck with, by the text of the step. */
     private final Map<String, List<String>> earlier = new HashMap<>();
@@ -57,6 +56,7 @@ public final class CrashPoints implements Strategy {
     private int failuresInARow;
 
     private int withoutPower;
+    private boolean hasVisitedCluster;
 
     /** In the episode that ended last. */
     private boolean hasStruck;
@@ -101,49 +101,39 @@ public final class CrashPoints implements Strategy {
         visited.put(FileStep.parse(step), faults.size());
     }
 
+    /** A step may carry another kind of record each time, so one that has been struck is still worth some time. */
     @Override
-    public double weight(Stage stage) {
-        return stage.cluster().needs().contains(Need.DISK)
-                        && stage.repertoire().events().contains(Trigger.Event.FILE)
-                        && !CrashPlan.crashes(stage, rules.promises()).isEmpty()
-                ? 3
+    public double share(Stage stage) {
+        boolean canRun = stage.cluster().needs().contains(Need.DISK)
+                && stage.repertoire().events().contains(Trigger.Event.FILE)
+                && !CrashPlan.crashes(stage, rules.promises()).isEmpty();
+        return canRun
+                ? (stage.elects() ? SHARE : SHARE_WITHOUT_ELECTIONS)
+                        * (!hasVisitedCluster && !stage.isSpare() ? 2 : hasMore(stage) ? 1 : 0.5)
                 : 0;
     }
 
     @Override
-    public double share(Stage stage) {
-        // A visit costs a cluster several times as much, so the share is saved for the single node that is due.
-        boolean isDue = stage.cluster().nodes() == 1 || wish(stage.repertoire()).nodes() > 1;
-        boolean elects = rules.promises().failsOverSafely()
-                && stage.repertoire().reportsLeader()
-                && stage.repertoire().sizes().get(0) > 1;
-        double share = elects ? SHARE : SHARE_WITHOUT_ELECTIONS;
-        return rules.isAlone() ? ALL_THE_TIME : isDue && hasMore(stage) ? share : 0;
-    }
-
-    /** A single node has been started for this strategy, and is of little use to the others. */
-    @Override
-    public boolean hasUntried(Stage stage) {
-        return stage.cluster().nodes() == 1 && hasMore(stage);
+    public boolean suitsOneNode() {
+        return true;
     }
 
     boolean hasMore(Stage stage) {
         return !drawn.containsKey(new Setup(stage.cluster())) || visits(stage).anyMatch(visit -> tries(visit) == 0);
     }
 
-    /** Replicas hide damage and snapshots repair it, but both have steps of their own. So the clusters take turns. */
+    /** Snapshots repair damage, but they also have steps of their own. So the clusters take turns. */
     @Override
-    public ClusterSettings.Wish wish(Repertoire repertoire) {
-        int usual = repertoire.sizes().get(0);
-        boolean canBeSingle = repertoire.sizes().contains(1);
-        boolean often = repertoire.options().contains("snapshot-every");
+    public ClusterSettings.Wish wish(Stage usual) {
+        int nodes = usual.cluster().nodes();
+        Setup plain = new Setup(nodes == 1, false);
         Setup next = Stream.of(
-                        new Setup(canBeSingle, often), new Setup(canBeSingle, false), new Setup(usual == 1, often))
+                        new Setup(nodes == 1, usual.repertoire().options().contains("snapshot-every")), plain)
                 .filter(setup -> working.contains(setup) || drawn.getOrDefault(setup, 0) < 2)
-                .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / (setup.isSingle() ? 3 : 2)))
-                .orElse(new Setup(false, false));
+                .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / 2))
+                .orElse(plain);
         return new ClusterSettings.Wish(
-                next.isSingle() ? 1 : usual,
+                nodes,
                 Set.of(Need.DISK),
                 next.snapshotsOften() ? ClusterSettings.Snapshots.FREQUENT : ClusterSettings.Snapshots.AS_SHIPPED);
     }
@@ -154,26 +144,27 @@ public final class CrashPoints implements Strategy {
         StepMap map = map(setup);
         CrashPlan plan = new CrashPlan(stage, rules, map, crashes(stage));
         int number = drawn.merge(setup, 1, Integer::sum);
-        if ((number == 1 && (setup.isSingle() || drawn.size() == 1))
-                || visits(stage).findAny().isEmpty()) {
-            return plan.survey(setup.isSingle() || drawn.size() == 1);
+        // Every episode on such disks shows steps, but only a survey is sure to show those of the operations.
+        boolean showsOperations = number == 1
+                && (setup.isSingle() || drawn.size() == 1)
+                && !rules.operations().isEmpty();
+        if (showsOperations || visits(stage).findAny().isEmpty()) {
+            return plan.survey(showsOperations);
         }
-        Comparator<Visit> order = Comparator.comparingInt(this::triesEver)
+        Comparator<Visit> order = Comparator.comparingInt(
+                        (Visit visit) -> triesEver(visit) + (map.isDispensable(visit.step()) ? 2 : 0))
                 .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))
                 .thenComparing(visit -> map.isDoubtful(visit.step()))
                 .thenComparingInt(visit -> acted.getOrDefault(StepMap.action(visit.step()), 0))
                 // Until a new file is renamed or an old one goes, a crash seldom matters.
                 .thenComparing(visit -> !visit.step().text().matches(".*\\b(rename|truncate|delete) .*"));
         // The load that rare steps need would soon repair what a busy one loses, so every third episode has none.
-        boolean isAllBusy = setup.isSingle()
-                && !setup.snapshotsOften()
-                && number % 3 == 2
-                && (!hasMore(stage) || visits(stage).anyMatch(visit -> visit.setup() != null && tries(visit) < 2));
+        boolean isAllBusy = !plan.hasReplicas() && !setup.snapshotsOften() && number % 3 == 2;
         long affordable =
                 RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
-        long count = Math.max(2, Math.min(setup.isSingle() ? VISITS : VISITS / 2, affordable));
+        long count = Math.max(2, Math.min(plan.hasReplicas() ? VISITS / 2 : VISITS, affordable));
         List<Visit> visits = new ArrayList<>();
-        for (long left = count; left > 0; left--) {
+        for (long left = count; left > 0; left = plan.mayWaitLong() ? Math.min(1, left - 1) : left - 1) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
             boolean isBusy = isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
             Visit visit = visits(stage)
@@ -184,9 +175,16 @@ public final class CrashPoints implements Strategy {
             visits.add(visit);
             plan.visit(visit.step(), visit.crash(), left == 1);
         }
+        hasVisitedCluster |= !stage.isSpare();
         Draft draft = plan.finish();
-        running.put(draft.scenario().plan(), visits);
+        running.put(draft, visits);
         return draft;
+    }
+
+    @Override
+    public void dropped(Draft own) {
+        running.getOrDefault(own, List.of()).forEach(visit -> count(visit, -1));
+        running.remove(own);
     }
 
     private Stream<Visit> visits(Stage stage) {
@@ -237,7 +235,7 @@ public final class CrashPoints implements Strategy {
         List<String> strikes = new ArrayList<>(run.struck().stream()
                 .map(strike -> strike.replace(" strict at ", " at "))
                 .toList());
-        for (Visit visit : running.getOrDefault(any.scenario().plan(), List.of())) {
+        for (Visit visit : running.getOrDefault(any.draft(), List.of())) {
             if (strikes.remove(visit.verb() + " at " + visit.step().text())) {
                 map(setup).struck(visit.step());
             } else {
@@ -253,7 +251,7 @@ public final class CrashPoints implements Strategy {
 
     @Override
     public boolean ended(Outcome own) {
-        boolean isSurvey = running.remove(own.scenario().plan()) == null;
+        boolean isSurvey = running.remove(own.draft()) == null;
         if (own.scenario().faults().stream().anyMatch(PowerFault.class::isInstance)) {
             failuresInARow = own.hasPassed() ? 0 : failuresInARow + 1;
             withoutPower = 4 * (failuresInARow - 1);

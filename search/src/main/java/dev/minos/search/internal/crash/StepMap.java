@@ -7,6 +7,7 @@ import dev.minos.scenario.internal.shrink.CrashRecord.Seen;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepMap {
     private final Map<FileStep, Known> steps = new LinkedHashMap<>();
+    /** By path. */
+    private final Map<String, Long> syncs = new HashMap<>();
+
     private long millis;
 
     private static final class Known {
@@ -36,6 +40,9 @@ final class StepMap {
             if (seen.count() > 0) {
                 Known known = steps.computeIfAbsent(seen.step(), unused -> new Known());
                 known.count += seen.count();
+                if (seen.step().operation().equals("fsync")) {
+                    syncs.merge(seen.step().path(), seen.count(), Long::sum);
+                }
                 // What comes far more often than faults needs none.
                 boolean isOfLoad = seen.count() > 10L * nodes * run.faults().size();
                 Seen guess = isOfLoad ? new Seen(seen.step(), seen.count(), null) : seen;
@@ -65,7 +72,17 @@ final class StepMap {
 
     /** Whether it is among the most frequent, which carry the clients' writes. */
     boolean isBusy(FileStep step) {
-        return steps.values().stream().allMatch(other -> other.count <= 3 * of(step).count);
+        return !isDispensable(step)
+                && steps.keySet().stream()
+                        .allMatch(other -> of(other).count <= 3 * of(step).count || isDispensable(other));
+    }
+
+    /** Whether its file is never synced, as a text log is not, while another is synced all the time. */
+    boolean isDispensable(FileStep step) {
+        return step.operation().equals("write")
+                && step.previous().equals(action(step))
+                && !syncs.containsKey(step.path())
+                && syncs.values().stream().anyMatch(count -> count * 1_000 > millis);
     }
 
     /** Whether it may have come only by an accident of timing, or only once in a node's life. */
@@ -84,7 +101,7 @@ final class StepMap {
 
     /** The most frequent one. */
     Optional<FileStep> busiest() {
-        return reachable().reduce((rarer, next) -> next);
+        return reachable().filter(step -> !isDispensable(step)).reduce((rarer, next) -> next);
     }
 
     /** A step that has come when it was awaited gets another try after its next miss. */

@@ -7,6 +7,7 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Target.Role;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +24,8 @@ final class OperationsTest {
             Repertoire.SIZES,
             Set.of(),
             true,
-            false);
+            false,
+            Promises.DEFAULT);
     private static final ClusterSettings THREE = new ClusterSettings(3, Map.of(), Set.of());
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -35,10 +37,10 @@ final class OperationsTest {
     private List<Plan> plans(Repertoire repertoire, ClusterSettings cluster) {
         Generator generator = new Generator(repertoire, 1);
         return IntStream.range(0, 200)
-                .mapToObj(i -> generator
+                .mapToObj(i -> new Plan(generator
                         .draw(i, cluster, Generator.Speed.assumed(SECOND, SECOND), operations::draw)
-                        .scenario()
-                        .plan())
+                        .draft()
+                        .steps()))
                 .toList();
     }
 

@@ -13,10 +13,10 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.system.internal.spi.Promises;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +26,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class StrategiesTest {
-    private static final Repertoire ALL = Repertoire.complete(name -> Optional.empty());
+    private static final Repertoire COMPLETE = Repertoire.complete(name -> Optional.empty());
+    private static final Repertoire ALL = new Repertoire(
+            Map.of(WorkloadSource.REGISTERS, Workloads::registers),
+            COMPLETE.faults(),
+            COMPLETE.events(),
+            Repertoire.SIZES,
+            Repertoire.SETTINGS,
+            true,
+            false,
+            Promises.DEFAULT);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Generator.Speed LIGHT = Generator.Speed.assumed(Duration.ofMillis(400), SECOND);
     private static final Generator.Speed HEAVY = Generator.Speed.assumed(SECOND, SECOND);
@@ -43,7 +52,12 @@ final class StrategiesTest {
     private static Strategy.Outcome outcome(Scenario scenario, RunEvents.Event... events) {
         List<RunEvents.Strike> strikes = List.of(new RunEvents.Strike(1, "isolate n2", Set.of()));
         return new Strategy.Outcome(
-                scenario, Path.of(""), new RunEvents(List.of(events), strikes, Set.of()), SECOND, true);
+                new Strategy.Draft(Flow.USUAL, scenario.plan().steps()),
+                scenario,
+                Path.of(""),
+                new RunEvents(List.of(events), strikes, Set.of()),
+                SECOND,
+                true);
     }
 
     /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
@@ -51,7 +65,8 @@ final class StrategiesTest {
             Strategy strategy, ClusterSettings cluster, Generator.Speed speed, RunEvents.Event... events) {
         Stage stage = generator.stage(cluster, speed);
         List<Scenario> all = new ArrayList<>();
-        while (all.size() < 100 && strategy.weight(stage) > 0 && strategy.hasUntried(stage)) {
+        double raised = strategy.share(stage);
+        while (all.size() < 100 && raised > 0 && strategy.share(stage) == raised) {
             Scenario scenario =
                     generator.draw(all.size(), cluster, speed, strategy::draw).scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
@@ -100,7 +115,8 @@ final class StrategiesTest {
         assertEquals(List.of(), untried(bystander, ClusterSettings.plain(ALL), HEAVY));
         assertEquals(List.of(), untried(bystander, new ClusterSettings(5, Map.of(), Set.of(Need.PACKETS)), HEAVY));
 
-        List<Scenario> all = untried(bystander, generator.cluster(1, 0, HEAVY, bystander.wish(ALL)), HEAVY);
+        List<Scenario> all = untried(
+                bystander, generator.cluster(1, 0, HEAVY, bystander.wish(generator.stage(DISKS, HEAVY))), HEAVY);
 
         assertEquals(1, all.size());
         assertFalse(all.get(0).nodeOptions().containsKey("snapshot-every"));
@@ -110,19 +126,20 @@ final class StrategiesTest {
     }
 
     @Test
-    void aClusterLosesPowerAfterSlowFsyncsAndThenASingleNodeDoesThreeTimes() {
+    void outagesBeginWithAllNodesAndThenPairEveryCrashWithEveryChoiceOfVictims() {
         Outages outages = new Outages();
-        ClusterSettings first = generator.cluster(1, 0, HEAVY, outages.wish(ALL));
-        assertTrue(first.snapshotsOften());
-        List<String> ofAll = faults(untried(outages, first, HEAVY).get(0));
-        assertTrue(ofAll.get(0).startsWith("slow-fsync all"));
-        assertEquals("unsync-drop all", ofAll.get(1));
-
-        Scenario single = untried(outages, generator.cluster(2, 0, HEAVY, outages.wish(ALL)), HEAVY)
-                .get(0);
-
-        assertEquals(3, Collections.frequency(faults(single), "unsync-drop n1"));
-        assertEquals(200, single.workload().keys());
+        List<String> first = untried(outages, DISKS, HEAVY).stream()
+                .flatMap(one -> faults(one).stream())
+                .toList();
+        assertTrue(first.get(0).startsWith("slow-fsync all"), first::toString);
+        assertTrue(first.containsAll(List.of("unsync-drop all", "kill all")), first::toString);
+        List<String> later = untried(outages, DISKS, LIGHT).stream()
+                .flatMap(one -> faults(one).stream())
+                .toList();
+        for (String crash : List.of("unsync-drop", "kill", "stop")) {
+            assertTrue(later.containsAll(List.of(crash + " all", crash + " it")), crash);
+            assertEquals("isolate it", later.get(later.indexOf(crash + " others") + 1));
+        }
     }
 
     @Test
@@ -146,6 +163,7 @@ final class StrategiesTest {
         assertEquals(2, attempts.size());
         assertTrue(
                 attempts.get(0).contains(Fault.parse("disk-full first-leader").line()));
-        assertEquals(List.of(Fault.parse("disk-full follower-1").line()), attempts.get(1));
+        assertEquals(Fault.parse("disk-full follower-1").line(), attempts.get(1).get(0));
+        assertEquals(2, attempts.get(1).size(), "only the restart follows it");
     }
 }

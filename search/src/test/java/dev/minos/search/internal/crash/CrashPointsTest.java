@@ -15,7 +15,6 @@ import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +43,24 @@ final class CrashPointsTest {
     private static final String RENAME = "rename a following create b";
     private static final String REPAIR = "truncate log following start";
 
-    private final Generator generator = new Generator(Repertoire.complete(name -> Optional.empty()), 1);
+    private final Generator generator = generator(Promises.DEFAULT);
+
+    private static Generator generator(Promises promises) {
+        Repertoire all = Repertoire.complete(name -> Optional.empty());
+        return new Generator(
+                new Repertoire(
+                        Map.of(
+                                "registers",
+                                Objects.requireNonNull(all.workloads().get("registers"))),
+                        all.faults(),
+                        all.events(),
+                        all.sizes(),
+                        all.options(),
+                        true,
+                        false,
+                        promises),
+                1);
+    }
 
     @TempDir
     Path run;
@@ -65,8 +82,10 @@ final class CrashPointsTest {
     }
 
     private Scenario ran(CrashPoints points, boolean passes) throws IOException {
-        Scenario scenario = generator.draw(0, DISKS, SPEED, points::draw).scenario();
-        Strategy.Outcome outcome = new Strategy.Outcome(scenario, run, RunEvents.read(run), QUICK, passes);
+        Generator.Episode drawn = generator.draw(0, DISKS, SPEED, points::draw);
+        Scenario scenario = drawn.scenario();
+        Strategy.Outcome outcome =
+                new Strategy.Outcome(drawn.draft(), scenario, run, RunEvents.read(run), QUICK, passes);
         points.learn(outcome);
         assertTrue(points.ended(outcome));
         return scenario;
@@ -103,8 +122,8 @@ final class CrashPointsTest {
 
     private List<Scenario> untried(Promises promises) throws IOException {
         CrashPoints points = points(promises);
-        Scenario survey = generator.draw(0, DISKS, SPEED, points::draw).scenario();
-        points.learn(new Strategy.Outcome(survey, run, RunEvents.read(run), QUICK, true));
+        Generator.Episode survey = generator.draw(0, DISKS, SPEED, points::draw);
+        points.learn(new Strategy.Outcome(survey.draft(), survey.scenario(), run, RunEvents.read(run), QUICK, true));
         List<Scenario> all = new ArrayList<>();
         while (all.size() < 20 && points.hasMore(generator.stage(DISKS, SPEED))) {
             Scenario scenario =
@@ -142,10 +161,32 @@ final class CrashPointsTest {
 
     @Test
     void aPrimaryThatIsNeverReplacedLeavesMoreTimeForCrashPoints() {
-        Stage single = generator.stage(new ClusterSettings(1, Map.of(), Set.of(Need.DISK)), SPEED);
-        assertEquals(0.3, points(Promises.DEFAULT).share(single));
-        assertEquals(
-                0.45, points(new Promises(false, 1, Set.of(Hazard.values()))).share(single));
+        Promises primary = new Promises(false, 1, Set.of(Hazard.values()));
+        assertEquals(0.6, points(Promises.DEFAULT).share(generator.stage(DISKS, SPEED)));
+        assertEquals(0.9, points(primary).share(generator(primary).stage(DISKS, SPEED)));
+    }
+
+    @Test
+    void theVisitsOfADroppedDraftAreStillUntried() throws IOException {
+        CrashPoints points = points(Promises.DEFAULT);
+        ran(points, true);
+        for (int draft = 0; draft < 20; draft++) {
+            points.dropped(points.draw(generator.stage(DISKS, SPEED)));
+        }
+        assertTrue(points.hasMore(generator.stage(DISKS, SPEED)));
+    }
+
+    @Test
+    void aTextLogComesLastAndAStepOfTheFirstStartIsNotCounted() throws IOException {
+        String text = "write info following write info";
+        Files.writeString(run.resolve(RunEvents.STEPS), """
+                {"create id following start": {"count": 0}, "%s": {"count": 2}, "%s": {"count": 5},
+                 "%s": {"count": 900}, "fsync log following write log": {"count": 900}}""".formatted(text, RENAME, APPEND));
+        assertEquals(4, CrashRecord.read(run).steps().size());
+        CrashPoints points = points(Promises.DEFAULT);
+        ran(points, true);
+        List<String> first = awaited(ran(points, true));
+        assertTrue(first.contains(RENAME) && !first.contains(text), first::toString);
     }
 
     @Test
@@ -165,7 +206,7 @@ final class CrashPointsTest {
         assertTrue(untried(new Promises(true, 1, Set.of(Hazard.CRASH, Hazard.POWER_FAILURE)))
                         .size()
                 > 1);
-        assertEquals(0, points(new Promises(true, 1, Set.of())).weight(generator.stage(DISKS, SPEED)));
+        assertEquals(0, points(new Promises(true, 1, Set.of())).share(generator.stage(DISKS, SPEED)));
     }
 
     @Test

@@ -1,0 +1,237 @@
+package dev.minos.search.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trees;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Lag;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.system.internal.spi.UnbreakableCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the real scheduler and generator, in one job, on simulated stores. */
+final class CoverageProperties {
+    private static final Set<String> TRANSACTIONS = Set.of("list-append", "rw-register", "bank");
+    private static final String CRASH_POINT = "crash point";
+
+    private record Ran(Episodes.Next episode, long millis) {
+        List<Scenario> scenarios() {
+            return episode.parts();
+        }
+
+        boolean isSingle() {
+            return episode.fitted().nodes() == 1;
+        }
+
+        /** Of a workload and a family of faults, on a full cluster. */
+        Stream<List<String>> pairs() {
+            return scenarios().stream()
+                    .filter(any -> !isSingle())
+                    .flatMap(one -> one.plan().steps().stream()
+                            .flatMap(CoverageProperties::families)
+                            .map(family -> List.of(one.workload().kind().word(), family)));
+        }
+    }
+
+    private static Stream<String> families(Plan.Step step) {
+        Trigger on = step.trigger();
+        String family = FaultFamily.allTemplates().stream()
+                .filter(template -> template.kind() == FaultKind.of(step.fault()))
+                .map(FaultFamily::of)
+                .findFirst()
+                .orElse(FaultFamily.ADMIN)
+                .text();
+        boolean isHeld = on != null && on.delay().isZero() && on.argument().contains(" following ");
+        return isHeld ? Stream.of(family, CRASH_POINT) : Stream.of(family);
+    }
+
+    private static Scope scope(SimulatedStore store) {
+        return new Scope(
+                store,
+                new Scope.Wish(
+                        Repertoire.complete(Catalogue::scenario).workloads(),
+                        Map.of(FaultFamily.DAMAGE, "", FaultFamily.STRICT_DISK, ""),
+                        false));
+    }
+
+    private static List<Ran> search(SimulatedStore store, long seed, Predicate<List<Ran>> isOver) throws IOException {
+        Episodes episodes = new Episodes(store, scope(store), seed, new SearchRecord());
+        ClusterUse use = new ClusterUse(true);
+        episodes.started(
+                use,
+                new UnbreakableCluster(List.of("n1"), "it is simulated") {
+                    @Override
+                    public @Nullable String leader() {
+                        return null;
+                    }
+
+                    @Override
+                    public boolean isUp(String node) {
+                        return true;
+                    }
+                },
+                Duration.ofMillis(2 * store.restartMillis));
+        Path directory = Files.createTempDirectory("minos-coverage");
+        List<Ran> all = new ArrayList<>();
+        try {
+            while (!isOver.test(all)) {
+                Episodes.Next next = episodes.next(all.size() + 1L, use);
+                boolean hasDisks =
+                        Objects.requireNonNull(use.settings()).needs().contains(Need.DISK);
+                List<RunResult> results = new ArrayList<>();
+                for (Scenario part : next.parts()) {
+                    results.add(store.run(part, hasDisks, use.isFresh(), directory));
+                }
+                RunResult result = results.get(0);
+                RunEvents events = RunEvents.read(directory);
+                String gap = episodes.ended(use, next, result, events);
+                episodes.recorded(Judged.of(next, results, any -> true)
+                        .entry(Duration.ZERO, events, CrashRecord.read(directory), gap, ""));
+                all.add(new Ran(next, result.took().toMillis()));
+            }
+        } finally {
+            Trees.remove(directory);
+        }
+        return all;
+    }
+
+    private static List<Ran> minutes(int minutes, SimulatedStore store, long seed) throws IOException {
+        return search(store, seed, all -> millis(all, any -> true) >= minutes * 60_000L);
+    }
+
+    private static double millis(List<Ran> all, Predicate<Ran> test) {
+        return (double) all.stream().filter(test).mapToLong(Ran::millis).sum();
+    }
+
+    @Property(tries = 4)
+    void registersAndTransactionsMeetTheMainFaultsWithin25Episodes(@ForAll long seed) throws IOException {
+        for (SimulatedStore store : SimulatedStore.values()) {
+            List<List<String>> met = search(store, seed, all -> all.size() == 25).stream()
+                    .flatMap(Ran::pairs)
+                    .toList();
+            for (Set<String> kind : List.of(Set.of("registers"), TRANSACTIONS)) {
+                for (String family : List.of("kill", "power", "partition", CRASH_POINT)) {
+                    assertTrue(
+                            kind.stream().anyMatch(one -> met.contains(List.of(one, family))),
+                            store + ": " + kind + " never met " + family);
+                }
+            }
+        }
+    }
+
+    @Property(tries = 2)
+    void aLightStoreGetsEveryPairInTenMinutes(@ForAll long seed) throws IOException {
+        for (SimulatedStore store : Stream.of(SimulatedStore.values())
+                .filter(SimulatedStore::isLight)
+                .toList()) {
+            Repertoire offered = scope(store).repertoire();
+            Set<List<String>> missing = new HashSet<>();
+            Stream.concat(
+                            offered.faults().stream()
+                                    .map(fault -> FaultFamily.of(fault).text()),
+                            Stream.of("admin", CRASH_POINT))
+                    .forEach(family -> offered.workloads().keySet().forEach(one -> missing.add(List.of(one, family))));
+            minutes(10, store, seed).stream().flatMap(Ran::pairs).forEach(missing::remove);
+
+            assertEquals(Set.of(), missing, store.name());
+        }
+    }
+
+    @Property(tries = 2)
+    void littleTimeGoesToSingleNodesAndNoneToAFailoverThatIsNotPromised(@ForAll long seed) throws IOException {
+        for (SimulatedStore store : SimulatedStore.values()) {
+            List<Ran> all = minutes(5, store, seed);
+            double single = millis(all, Ran::isSingle) / millis(all, any -> true);
+
+            assertTrue(
+                    store == SimulatedStore.SHARDS ? single == 0 : single > 0 && single < 0.2, store + ": " + single);
+            assertEquals(
+                    store != SimulatedStore.SHARDS && store != SimulatedStore.PRIMARY,
+                    all.stream().anyMatch(ran -> ran.episode().kind() == Episodes.Kind.MEASURING),
+                    store.name());
+        }
+    }
+
+    @Property(tries = 2)
+    void everyFaultRunsEarlyAndChainsKeepMuchOfTheTime(@ForAll long seed) throws IOException {
+        SimulatedStore store = SimulatedStore.LIGHT_RAFT;
+        List<Ran> all = minutes(10, store, seed);
+        List<List<String>> early = all.subList(0, all.size() / 2).stream()
+                .map(ran -> ran.episode().fitted().faults().stream()
+                        .map(fault -> FaultKind.of(fault).verb())
+                        .toList())
+                .toList();
+        for (FaultTemplate fault : scope(store).repertoire().faults()) {
+            assertTrue(early.stream().anyMatch(verbs -> verbs.contains(fault.verb())), fault.verb());
+        }
+        assertTrue(early.stream()
+                .anyMatch(verbs -> Collections.indexOfSubList(verbs, List.of("admin", "unsync-drop")) == 0));
+        assertTrue(millis(all, ran -> ran.episode().aimsAtElections()) > 0.33 * millis(all, any -> true));
+        assertTrue(
+                millis(all, ran -> ran.episode().author() instanceof Lag) < 0.1 * millis(all, any -> true),
+                "no node receives a snapshot");
+    }
+
+    @Property(tries = 2)
+    void largeValuesAndLongTransactionsMeetRestarts(@ForAll long seed) throws IOException {
+        List<Generator.Part> parts = minutes(3, SimulatedStore.SHARDS, seed).stream()
+                .filter(ran -> ran.pairs().anyMatch(pair -> pair.contains("kill") || pair.contains("power")))
+                .flatMap(ran -> ran.episode().drawn().parts().stream())
+                .toList();
+        for (Set<String> kind : List.of(Set.of("registers"), TRANSACTIONS)) {
+            IntSummaryStatistics sizes = parts.stream()
+                    .filter(part -> kind.contains(part.workload()))
+                    .mapToInt(Generator.Part::valueBytes)
+                    .summaryStatistics();
+            assertTrue(sizes.getMin() == 0 && sizes.getMax() > 1 << 16, kind + ": " + sizes);
+        }
+        assertTrue(parts.stream()
+                .map(part -> part.scenario().workload().kind().settings().getOrDefault("max-steps", "0"))
+                .anyMatch(steps -> Integer.parseInt(steps) > 10));
+    }
+
+    @Property(tries = 2)
+    void aRestartFollowsEveryFaultWhoseHarmOnlyARecoveryShows(@ForAll long seed) throws IOException {
+        Set<FaultKind> latent = Set.of(FaultKind.DISK_ERROR, FaultKind.DISK_FULL, FaultKind.STOP, FaultKind.ADMIN);
+        for (SimulatedStore store : SimulatedStore.values()) {
+            for (Ran ran : minutes(3, store, seed)) {
+                boolean isOwed = false;
+                for (Fault fault : ran.episode().fitted().faults()) {
+                    FaultKind kind = FaultKind.of(fault);
+                    isOwed = latent.contains(kind) || (isOwed && !kind.impact().restartsNodes());
+                }
+                assertFalse(isOwed, ran.episode().fitted().plan().lines()::toString);
+            }
+        }
+    }
+}

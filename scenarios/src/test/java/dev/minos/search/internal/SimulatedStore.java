@@ -1,0 +1,194 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Recovery;
+import dev.minos.scenario.RunConditions;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.system.Capability;
+import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Promises;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Kinds of store on which every fault takes effect and every episode passes, in a time that follows from its plan. */
+enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
+    LIGHT_RAFT(200, Promises.DEFAULT, Capability.LEADER),
+    HEAVY_RAFT(2_500, Promises.DEFAULT, Capability.LEADER),
+    LEADERLESS(200, Promises.DEFAULT),
+    SHARDS(200, new Promises(true, 0, Promises.DEFAULT.survives()), Capability.SHARDED),
+    PRIMARY(1_000, new Promises(false, Promises.A_MINORITY, Promises.DEFAULT.survives()), Capability.LEADER);
+
+    private static final long NANOS = 1_000_000;
+    private static final String STEPS = """
+            {"write log following fsync log": {"count": 900}, "fsync log following write log": {"count": 900},
+             "rename state following create tmp": {"count": 3}, "create id following start": {"count": 0}}""";
+
+    final long restartMillis;
+
+    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable set
+    private final Set<Capability> capabilities;
+
+    SimulatedStore(long restartMillis, Promises promises, Capability... others) {
+        this.restartMillis = restartMillis;
+        capabilities = Stream.concat(promises.restrictions().stream(), Stream.of(others))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    boolean isLight() {
+        return restartMillis < 500;
+    }
+
+    /** Writes the files of the run that a search reads. */
+    RunResult run(Scenario episode, boolean hasDisks, boolean isFirst, Path directory) throws IOException {
+        StringBuilder faults = new StringBuilder();
+        List<Window> windows = new ArrayList<>();
+        long millis = 1_000 + episode.timing().warmUp().toMillis() + (isFirst ? 2 * restartMillis : 0);
+        List<Plan.Step> steps = episode.plan().steps();
+        for (int id = 1; id <= steps.size(); id++) {
+            Plan.Step step = steps.get(id - 1);
+            String line = step.fault().line();
+            faults.append("""
+                    {"time": %d, "id": %d, "phase": "installed", "fault": "%s", "evidence": {"step": "%s"}}
+                    """.formatted(
+                    id, id, line, step.trigger() == null ? "" : step.trigger().argument()));
+            windows.add(new Window(
+                    id,
+                    line,
+                    id * NANOS,
+                    1_200 * NANOS,
+                    Map.of("write", new Window.Counts(9, 9, 0, 0)),
+                    Window.Left.A_MAJORITY,
+                    new Recovery(600 * NANOS, Map.of()),
+                    Set.of()));
+            boolean isCutShort = id < steps.size() && steps.get(id).start() != Plan.Start.THEN;
+            millis += step.at().toMillis()
+                    + Math.min(step.hold().toMillis(), isCutShort ? 300 : Long.MAX_VALUE)
+                    + (step.until() == null ? 0 : 5L * step.until().writes())
+                    + (FaultKind.of(step.fault()).impact().restartsNodes() ? restartMillis : 0);
+        }
+        Files.writeString(directory.resolve("faults.jsonl"), faults);
+        Files.writeString(directory.resolve(RunEvents.STEPS), hasDisks ? STEPS : "{}");
+        Files.writeString(directory.resolve(RunEvents.FILE), """
+                {"event": "new-leader", "time": %d}
+                {"event": "snapshot"}
+                """.formatted(NANOS + 1));
+        Duration took = Duration.ofMillis(millis)
+                .plus(steps.isEmpty() ? episode.timing().time() : Duration.ZERO);
+        return new RunResult(
+                episode,
+                directory,
+                Conclusion.EXPECTED,
+                "",
+                0,
+                List.of(),
+                windows,
+                OnlineResult.NONE,
+                took,
+                LostWrites.NONE,
+                List.of(),
+                new RunConditions(null, isFirst ? List.of() : List.of("earlier")),
+                Cause.NONE,
+                Observations.NONE);
+    }
+
+    @Override
+    public ScenarioRun.Systems systems() {
+        return this;
+    }
+
+    @Override
+    public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
+        throw new IOException("no cluster");
+    }
+
+    @Override
+    public List<Integer> sizes() {
+        return Repertoire.SIZES;
+    }
+
+    @Override
+    public boolean carriesMessages() {
+        return false;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return capabilities;
+    }
+
+    @Override
+    public List<String> services() {
+        return List.of();
+    }
+
+    @Override
+    public List<AdminFault> operations() {
+        return List.of(new AdminFault("compact", Target.Role.ONE));
+    }
+
+    @Override
+    public Set<String> options() {
+        return Set.of("snapshot-every");
+    }
+
+    @Override
+    public Optional<Duration> electionTimeout() {
+        return Optional.of(Duration.ofMillis(400));
+    }
+
+    @Override
+    public Scenario read(Path file) throws IOException {
+        throw new IOException("no files");
+    }
+
+    @Override
+    public Scenario fitted(Scenario scenario) {
+        return scenario;
+    }
+
+    @Override
+    public @Nullable String obstacle(Set<Need> needs) {
+        return null;
+    }
+
+    @Override
+    public @Nullable String obstacle(Fault fault) {
+        return FaultSupport.obstacle(
+                fault,
+                Stream.concat(capabilities.stream(), Stream.of(Capability.ofOperation("compact")))
+                        .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public @Nullable String obstacle(Trigger trigger) {
+        return FaultSupport.obstacle(trigger, capabilities);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.reuse.Data;
+import dev.minos.scenario.internal.reuse.ValueLimits;
+import java.util.List;
+
+/**
+ * Draws the data of one workload in an episode. Each choice takes its turns anew for each kind of workload, with and
+ * without restarts, so that each of its options soon meets all of those.
+ */
+public record DataChoices(Stage stage, Strategy.Draft draft, Pairs.Kind kind) {
+    /** The largest value of an episode crosses a page, the usual buffers, or a small segment. Most are far shorter. */
+    private static final int PAGE = 9 << 10;
+
+    private static final int BUFFER = 96 << 10;
+    private static final int SEGMENT = 256 << 10;
+    private static final int SHORTEST = 32;
+
+    /** With keys, deletes and the length of transactions. */
+    Scenario of(Scenario clients) {
+        Flow flow = draft.flow();
+        if (flow == Flow.IMPATIENT) {
+            return clients;
+        }
+        if (flow == Flow.BURST) {
+            return kind == Pairs.Kind.OTHER ? clients : Data.withKeys(clients, kind == Pairs.Kind.REGISTERS ? 2 : 4);
+        }
+        if (kind == Pairs.Kind.TRANSACTIONS) {
+            // Long transactions on few keys would do little but abort.
+            int steps = choose("steps", List.of(4, 16, 2, 40), 0.6);
+            int keys = choose("keys", List.of(8, 24, 4), 0.8) * Math.max(1, steps / 4);
+            return Data.withWritesPerKey(
+                    Data.withMaxSteps(Data.withKeys(clients, keys), steps),
+                    choose("writes a key", List.of(32, 3, 200), 0.6));
+        }
+        Scenario deleting =
+                Data.withDeletes(clients, choose("deletes", List.of(20, 0, 50), flow == Flow.SPREAD ? 0.7 : 0.35));
+        if (kind == Pairs.Kind.OTHER) {
+            return deleting;
+        }
+        // With few keys, later writes hide what was lost. With many, no read meets the few newer writes.
+        int keys = switch (flow) {
+            case FILLING, LASTING, TRICKLING -> choose("keys of losses", List.of(200, 30), 0.2);
+            case SPREAD -> choose("keys of chains", List.of(24, 60, 6, 2), 0.7);
+            default -> choose("keys", restarts() ? List.of(100, 30, 3) : List.of(3, 30, 1, 10, 100), 0.8);
+        };
+        Scenario keyed = Data.withKeys(deleting, keys);
+        return choose("keys last", List.of(true, false), 0.25) ? keyed : Data.withWritesPerKey(keyed, 4);
+    }
+
+    /** The largest value in bytes, if the store takes it; 0 for values without padding. */
+    int valueBytes(Scenario clients) {
+        int bytes = switch (draft.flow()) {
+            case IMPATIENT, BURST, DENSE -> 0;
+            // Larger ones would spoil the timing of elections, or the rate of writes.
+            case SPREAD, FILLING -> choose("quick values", List.of(0, PAGE), 0.2);
+            default -> choose("values", List.of(0, SEGMENT, PAGE, BUFFER), restarts() ? 0.65 : 0.4);
+        };
+        // Each snapshot may copy all keys.
+        int all = stage.cluster().snapshotsOften() ? 2 << 20 : 32 << 20;
+        return Math.min(bytes, all / Math.max(20, clients.workload().keys()));
+    }
+
+    /** The fitted scenario with values of up to so many bytes, as far as the store takes them. */
+    public static Scenario padded(Scenario fitted, int bytes, ValueLimits limits) {
+        Workload workload = fitted.workload();
+        int most = bytes == 0 ? 0 : Math.min(bytes, limits.largest(workload));
+        List<ClientGroup> groups = Workloads.scaled(workload.groups(), bytes > 2 * PAGE ? 0.4 : 1);
+        return most == 0
+                ? fitted
+                : Data.withValueSize(Workloads.with(fitted, workload.timeout(), groups), SHORTEST, most);
+    }
+
+    /** Whether it leaves so much data that later episodes on its cluster would be slow. */
+    public static boolean isBulky(Scenario fitted) {
+        return fitted.workload().kind().valueSize().most() > 2 * PAGE;
+    }
+
+    private boolean restarts() {
+        return draft.steps().stream()
+                .anyMatch(step -> FaultKind.of(step.fault()).impact().restartsNodes());
+    }
+
+    private <T> T choose(String subject, List<T> options, double ratio) {
+        return stage.choices()
+                .leastTried(subject + " of " + kind + (restarts() ? " with restarts" : ""), options, ratio);
+    }
+}

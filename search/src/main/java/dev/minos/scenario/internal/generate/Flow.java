@@ -1,0 +1,106 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.scenario.ClientGroup;
+import dev.minos.scenario.OperationKind;
+import dev.minos.scenario.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** How requests must arrive for some faults to meet them. It applies to every built-in workload. */
+public enum Flow {
+    USUAL(1),
+    /** Clients that give up early, and so notice the end of a failover at once. */
+    IMPATIENT(1),
+    /**
+     * Many slow clients, so that some still have a request to send while the others wait for a node that is away. A
+     * deposed leader thus collects a long tail, and a new one has work at once.
+     */
+    SPREAD(0.3),
+    /** Many writes, which begin well before the first fault. */
+    FILLING(1),
+    /** More reads than writes, so that a single lost write is read before another replaces it. */
+    LASTING(0.7),
+    /** So few requests that a node which was away for long still gets them from a log. */
+    TRICKLING(0.08),
+    /** Requests for the same keys arrive together, for a moment. */
+    BURST(3),
+    /** The same for long enough to meet a rare race. */
+    DENSE(6);
+
+    private static final OperationKind WRITE = OperationKind.of("write");
+    private static final OperationKind READ = OperationKind.of("read");
+    private static final OperationKind STRONG = READ.inMode("consistent");
+
+    /** Of the usual rates, in a workload other than registers. */
+    private final double factor;
+
+    Flow(double factor) {
+        this.factor = factor;
+    }
+
+    /** Whether its clients take all the processor time that they can get. */
+    public boolean saturates() {
+        return this == BURST || this == DENSE;
+    }
+
+    /** The length of an episode without faults. */
+    Duration time() {
+        return Duration.ofSeconds(this == BURST ? 1 : this == DENSE ? 6 : 3);
+    }
+
+    /** @param usual the clients as their source has drawn them */
+    List<ClientGroup> groups(Workload usual, Stage stage) {
+        if (!usual.kind().isOfRegisters()) {
+            return Workloads.scaled(usual.groups(), factor).stream()
+                    .map(group ->
+                            new ClientGroup(group.clients() * (this == SPREAD ? 2 : 1), group.rate(), group.mix()))
+                    .toList();
+        }
+        int nodes = stage.cluster().nodes();
+        int count = Math.max(3, nodes);
+        Map<OperationKind, Integer> mixed = usual.groups().get(0).mix();
+        Map<OperationKind, Integer> writes = Map.of(WRITE, 1);
+        Map<OperationKind, Integer> reads = Map.of(STRONG, 1);
+        ClientGroup weak = new ClientGroup(
+                count, saturates() ? 20 : 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1));
+        return switch (this) {
+            case USUAL, IMPATIENT -> usual.groups();
+            case SPREAD -> {
+                int writers =
+                        nodes * stage.choices().leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), 0.6);
+                // The clients of a group send at the same moments, so the rates have no common divisor.
+                yield List.of(
+                        new ClientGroup(writers, 13, mixed),
+                        new ClientGroup(writers, 7, mixed),
+                        new ClientGroup(writers, 5, writes),
+                        new ClientGroup(writers, 3, writes),
+                        // A deposed leader that lingers should get more reads.
+                        new ClientGroup(nodes, stage.cluster().isRelaxed() ? 61 : 23, reads),
+                        new ClientGroup(2 * nodes, 11, reads),
+                        weak);
+            }
+            case FILLING ->
+                Stream.concat(usual.groups().stream(), Stream.of(new ClientGroup(3 * count, 37, writes)))
+                        .toList();
+            case LASTING ->
+                List.of(
+                        new ClientGroup(2 * count, 17, writes),
+                        new ClientGroup(count, 11, mixed),
+                        new ClientGroup(count, 53, reads),
+                        weak);
+            case TRICKLING -> List.of(new ClientGroup(nodes, 3, writes), new ClientGroup(nodes, 2, reads), weak);
+            // In closed loops, since clients with a rate rarely meet.
+            case BURST, DENSE ->
+                List.of(
+                        new ClientGroup(
+                                2 * count,
+                                0,
+                                Map.of(WRITE, 3, OperationKind.of("cas"), 4, OperationKind.of("delete"), 1, STRONG, 4)),
+                        new ClientGroup(2 * count, 0, Map.of(OperationKind.of("racing-cas"), 9, WRITE, 1)),
+                        new ClientGroup(count, 0, reads),
+                        weak);
+        };
+    }
+}

@@ -1,0 +1,139 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.support.FileStep;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the workloads for an episode's faults so that each workload soon meets each family of faults, as a greedy
+ * covering array does (Cohen et al., IEEE TSE 1997). Belongs to one thread.
+ */
+public final class Pairs {
+    /** It counts as a family, beside that of the fault which strikes there. */
+    public static final String CRASH_POINT = "crash point";
+
+    /** A pair that has been drawn so often without a verdict is left to chance. */
+    private static final int ATTEMPTS = 3;
+
+    private final Map<List<String>, Integer> attempts = new HashMap<>();
+
+    /** Workloads of one kind take much the same path through a store. */
+    public enum Kind {
+        REGISTERS,
+        TRANSACTIONS,
+        OTHER;
+
+        public static Kind of(String workload) {
+            return workload.equals(WorkloadSource.REGISTERS)
+                    ? REGISTERS
+                    : WorkloadSource.TRANSACTIONS.contains(workload) ? TRANSACTIONS : OTHER;
+        }
+    }
+
+    /** @param faults lines or names; one that has no family in this release is left out */
+    public static Set<String> families(Stream<String> faults, boolean hasCrashPoint) {
+        Stream<String> families = faults.flatMap(fault -> FaultKind.find(fault).flatMap(FaultFamily::of).stream())
+                .map(FaultFamily::text);
+        return Stream.concat(families, hasCrashPoint ? Stream.of(CRASH_POINT) : Stream.of())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** They have met on a full cluster, in an episode with a verdict. */
+    public void met(String workload, Collection<String> families) {
+        families.forEach(family -> attempts.put(List.of(workload, family), ATTEMPTS));
+    }
+
+    /** 0 once they have met, and the less the more often they have been drawn. */
+    int need(String workload, String family) {
+        return Math.max(0, ATTEMPTS - attempts.getOrDefault(List.of(workload, family), 0));
+    }
+
+    /**
+     * Usually one of each kind, since one restart then tests them all. But one workload's writes can hide what happens to
+     * another's, so some episodes have only one.
+     *
+     * @param sociable whether a workload can run beside others
+     */
+    List<String> choose(Stage stage, Strategy.Draft draft, Predicate<String> sociable) {
+        Choices choices = stage.choices();
+        List<String> all = stage.workloads();
+        Set<String> families = stage.isSpare() ? Set.of() : families(draft);
+        ToIntFunction<String> need =
+                name -> families.stream().mapToInt(family -> need(name, family)).sum();
+        List<Kind> kinds =
+                all.stream().map(Kind::of).distinct().sorted().collect(Collectors.toCollection(ArrayList::new));
+        boolean isDue = all.stream().anyMatch(name -> need.applyAsInt(name) > 0);
+        if (draft.flow().saturates()
+                || draft.flow() == Flow.TRICKLING
+                || (!isDue && !choices.leastTried("together", List.of(true, false), 0.4))) {
+            kinds.retainAll(List.of(choices.leastTried(
+                    "alone in " + draft.flow(), kinds, Kind::name, kind -> weight(kind, draft.flow()))));
+        } else if (kinds.size() > 1
+                && all.stream().noneMatch(name -> Kind.of(name) == Kind.OTHER && need.applyAsInt(name) > 0)
+                && choices.chance(0.8)) {
+            kinds.remove(Kind.OTHER);
+        }
+        List<String> chosen = new ArrayList<>();
+        for (Kind kind : kinds) {
+            List<String> names = new ArrayList<>(
+                    all.stream().filter(name -> Kind.of(name) == kind).toList());
+            chosen.add(take(names, need, choices));
+            if (kind == Kind.OTHER
+                    && draft.flow() == Flow.USUAL
+                    && names.stream().anyMatch(name -> need.applyAsInt(name) > 0)) {
+                // There are many of these, and such faults need no exact timing.
+                chosen.add(take(names, need, choices));
+            }
+        }
+        chosen.stream()
+                .filter(sociable.negate())
+                .findFirst()
+                .filter(alone -> need.applyAsInt(alone) > 0 || chosen.size() == 1)
+                .ifPresentOrElse(alone -> chosen.retainAll(List.of(alone)), () -> chosen.removeIf(sociable.negate()));
+        chosen.forEach(name -> families.forEach(family -> attempts.merge(List.of(name, family), 1, Integer::sum)));
+        return chosen;
+    }
+
+    /** Removes the most needed. Of equals, lists weigh most: they show every lost write, and not only the last. */
+    private static String take(List<String> names, ToIntFunction<String> need, Choices choices) {
+        int most = names.stream().mapToInt(need).max().orElse(0);
+        String name = choices.leastTried(
+                "workload",
+                Choices.preferring(names, one -> need.applyAsInt(one) == most),
+                one -> one,
+                one -> one.equals("list-append") ? 2.5 : 1);
+        names.remove(name);
+        return name;
+    }
+
+    private static double weight(Kind kind, Flow flow) {
+        return switch (kind) {
+            case REGISTERS -> flow == Flow.TRICKLING ? 6 : 1;
+            case TRANSACTIONS -> flow.saturates() ? 6 : 1;
+            case OTHER -> 0.1;
+        };
+    }
+
+    private static Set<String> families(Strategy.Draft draft) {
+        return families(
+                draft.steps().stream().map(step -> step.fault().line()),
+                draft.steps().stream()
+                        .map(Plan.Step::trigger)
+                        .anyMatch(on -> on != null
+                                && on.event() == Trigger.Event.FILE
+                                && on.delay().isZero()
+                                && !FileStep.parse(on.argument()).previous().isEmpty()));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minos.search.internal;
+
+import dev.minos.report.internal.html.Formats;
+import dev.minos.scenario.internal.generate.Pairs;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Which workloads have met which families of faults, in episodes with a verdict. Belongs to one thread. */
+public final class Coverage {
+    /** Those that find the most bugs. */
+    private static final List<String> MAIN = List.of("kill", "power", "partition", Pairs.CRASH_POINT);
+
+    private static final int MOST_NAMED = 3;
+
+    private final Map<String, Map<String, Long>> onClusters = new TreeMap<>();
+    private final Map<String, Map<String, Long>> onOneNode = new TreeMap<>();
+    private final List<Entry.Scope> scopes;
+    private boolean hasClusters;
+
+    /** @param scopes what could be tried; the list may still change */
+    Coverage(List<Entry.Scope> scopes) {
+        this.scopes = scopes;
+    }
+
+    void add(Entry.Episode episode) {
+        hasClusters |= episode.nodes() > 1;
+        for (String workload : episode.tested()) {
+            Map<String, Long> row =
+                    (episode.nodes() > 1 ? onClusters : onOneNode).computeIfAbsent(workload, unused -> new TreeMap<>());
+            families(episode).forEach(family -> row.merge(family, 1L, Long::sum));
+        }
+    }
+
+    static Set<String> families(Entry.Episode episode) {
+        return Pairs.families(episode.situations().stream(), !episode.struck().isEmpty());
+    }
+
+    /** Those that could be tried, the main ones first. */
+    List<String> families() {
+        return scopes.stream()
+                .flatMap(scope -> Pairs.families(scope.faults().stream(), scope.hasCrashPoints()).stream())
+                .distinct()
+                .sorted(Comparator.comparing(family -> !MAIN.contains(family)))
+                .toList();
+    }
+
+    List<String> workloads() {
+        return scopes.stream()
+                .flatMap(scope -> scope.workloads().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Episodes by workload and then by family. Single nodes count only in a search that has had nothing else. */
+    Map<String, Map<String, Long>> met() {
+        return hasClusters ? onClusters : onOneNode;
+    }
+
+    /** The families that each workload has not met, for those that lack any. */
+    public Map<String, List<String>> neverMet() {
+        Map<String, List<String>> all = new LinkedHashMap<>();
+        for (String workload : workloads()) {
+            Map<String, Long> row = met().getOrDefault(workload, Map.of());
+            all.put(
+                    workload,
+                    families().stream()
+                            .filter(family -> !row.containsKey(family))
+                            .toList());
+        }
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    /**
+     * A line with the main pairs that never met; none if all have met.
+     *
+     * @param millis the time in episodes so far
+     */
+    List<String> gaps(long millis) {
+        Map<String, List<String>> lacking = neverMet();
+        int missing = lacking.values().stream().mapToInt(List::size).sum();
+        int all = workloads().size() * families().size();
+        boolean lacksMain = lacking.values().stream().anyMatch(families -> MAIN.contains(families.get(0)));
+        String named = lacking.entrySet().stream()
+                .filter(row -> !lacksMain || MAIN.contains(row.getValue().get(0)))
+                .limit(MOST_NAMED)
+                .map(row -> row.getKey() + " with "
+                        + row.getValue().stream().limit(MAIN.size()).collect(Collectors.joining(", ")))
+                .collect(Collectors.joining("; "));
+        // The pairs that are left need rarer clusters, and come about half as fast.
+        long minutes = 1 + 2 * millis * missing / Math.max(1, all - missing) / 60_000;
+        String time = missing == all
+                ? ""
+                : " They need about " + Formats.count(minutes, "more minute")
+                        + "; run the search again to continue it.";
+        return missing == 0
+                ? List.of()
+                : List.of(missing + " of " + Formats.count(all, "pair")
+                        + " of a workload and a fault family never met, such as " + named + "." + time);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.minos.search.internal;
+
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.failure.BeyondPromise;
+import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an episode shows.
+ *
+ * @param result that of the workload which speaks for it: one with a new symptom, or with a known one, or one that passed
+ * @param symptoms those of that workload that nothing excuses
+ */
+record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List<FailureKind> symptoms) {
+    /** @param all in the order of the episode's parts */
+    static Judged of(Episodes.Next episode, List<RunResult> all, Predicate<List<FailureKind>> areNew)
+            throws IOException {
+        List<Judged> each = new ArrayList<>();
+        for (RunResult result : all) {
+            each.add(new Judged(episode, all, result, symptoms(episode, result)));
+        }
+        return Collections.max(
+                each,
+                Comparator.comparing((Judged one) -> one.hasFailed() && areNew.test(one.symptoms))
+                        .thenComparing(one -> one.symptoms.stream().anyMatch(FailureKind::isWrongData))
+                        .thenComparing(Judged::hasFailed)
+                        .thenComparing(one ->
+                                Suspects.isSuspect(one.result.observations().untestedReasons()))
+                        .thenComparing(one -> hasPassed(one.result)));
+    }
+
+    private static List<FailureKind> symptoms(Episodes.Next episode, RunResult result) throws IOException {
+        if (result.conclusion() != Conclusion.VIOLATED) {
+            return List.of();
+        }
+        Set<FailureKind.Category> excused = result.observations().interrupted()
+                ? Symptoms.EXCUSED_BY_A_SIGNAL
+                : episode.kind() == Episodes.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+        return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
+                .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
+                .toList();
+    }
+
+    boolean hasFailed() {
+        return !symptoms.isEmpty();
+    }
+
+    private static boolean hasPassed(RunResult result) {
+        return result.conclusion() == Conclusion.EXPECTED;
+    }
+
+    /**
+     * Its line in the journal.
+     *
+     * @param gap why it tested too little for its kind; null if it tested enough
+     * @param finding the key of its finding; empty if it has none
+     */
+    Entry.Episode entry(
+            Duration failover, RunEvents events, CrashRecord crashes, @Nullable String gap, String finding) {
+        boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
+        Stream<String> struck = events.strikes().stream()
+                .flatMap(strike -> strike.during().isEmpty()
+                        ? Stream.of(strike.verb())
+                        : strike.during().stream().map(event -> strike.verb() + " " + event));
+        Stream<String> disks = crashes.usedStrictDisk() ? Stream.of(FaultFamily.STRICT_DISK.text()) : Stream.of();
+        return new Entry.Episode(
+                episode.number(),
+                workload(result),
+                episode.fitted().nodes(),
+                episode.fitted().plan().lines(),
+                episode.drawn().choices(),
+                (isExcused || (hasPassed(result) && gap != null) ? Conclusion.UNKNOWN : result.conclusion()).text(),
+                hasFailed() ? "" : hasPassed(result) ? Objects.requireNonNullElse(gap, "") : result.sentence(),
+                all.stream().mapToLong(RunResult::operations).sum(),
+                result.took().toMillis(),
+                failover.toMillis(),
+                Stream.concat(struck, disks).distinct().toList(),
+                events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
+                finding,
+                Elections.changes(events).size(),
+                episode.kind() == Episodes.Kind.MEASURING,
+                all.stream().anyMatch(Elections::hasFailedOver),
+                crashes.steps(),
+                crashes.struck(),
+                all.stream()
+                        .filter(other -> hasPassed(other) && !other.equals(result))
+                        .map(this::workload)
+                        .toList());
+    }
+
+    /** The line of an episode that could not run. */
+    static Entry.Episode unstarted(Episodes.Next episode, Duration failover, String reason) {
+        return new Entry.Episode(
+                episode.number(),
+                episode.drawn().workload(),
+                episode.fitted().nodes(),
+                episode.fitted().plan().lines(),
+                episode.drawn().choices(),
+                Conclusion.FAILED.text(),
+                reason,
+                0,
+                0,
+                failover.toMillis(),
+                List.of(),
+                List.of(),
+                "",
+                0,
+                episode.kind() == Episodes.Kind.MEASURING,
+                false);
+    }
+
+    private String workload(RunResult one) {
+        return episode.drawn().parts().get(all.indexOf(one)).workload();
+    }
+}
