@@ -84,8 +84,13 @@ class FileCallsIT {
                 exec python3 -c 'import ctypes, mmap, os, threading, time
                 file = os.open("file", os.O_RDWR | os.O_CREAT)
                 os.write(file, b"aa")
-                memory = mmap.mmap(file, 2)
-                memory[1:] = b"b"
+                done, tell = os.pipe()
+                if not os.fork():
+                    memory = mmap.mmap(file, 2)
+                    memory[1:] = b"b"
+                    os.write(tell, b".")
+                    time.sleep(600)
+                os.read(done, 1)
                 caller = threading.Thread(target=lambda: %s)
                 caller.start()
                 caller.join()

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,28 +62,47 @@ public final class SyncCalls {
                         ProcessHandle.of(call.thread()), Optional::isPresent, at -> at.flatMap(ProcessHandle::parent))
                 .flatMap(Optional::stream)
                 .takeWhile(process -> process.pid() != ProcessHandle.current().pid())
-                .map(process -> Path.of("/proc/" + process.pid()))
+                .map(SyncCalls::directory)
                 .toList();
         try {
             boolean failed = false;
             for (Map.Entry<Path, Disk> disk : meant(call, lineage)) {
-                // Only an fsync makes the kernel hand over mapped pages. DiskObserver says why another process calls
-                // it.
-                List<String> mapped = lineage.stream()
-                        .flatMap(SyncCalls::mappedFiles)
-                        .filter(file -> file.startsWith(disk.getKey() + "/"))
-                        .distinct()
-                        .toList();
-                failed |= !mapped.isEmpty()
-                        && Commands.run(Commands.concat(List.of("sync"), mapped))
-                                        .code()
-                                != 0;
+                failed |= !flushMappings(disk.getKey(), lineage);
                 disk.getValue().sync();
             }
             return failed ? Refusal.EIO : 0;
         } catch (IOException e) {
             return Refusal.EIO;
         }
+    }
+
+    /** Only an fsync makes the kernel hand over mapped pages. DiskObserver says why another process calls it. */
+    private static boolean flushMappings(Path disk, List<Path> lineage) throws IOException {
+        Set<String> tried = Set.of();
+        while (true) {
+            Set<String> mapped = Stream.concat(
+                            lineage.stream(),
+                            ProcessHandle.current().descendants().map(SyncCalls::directory))
+                    .distinct()
+                    .flatMap(SyncCalls::mappedFiles)
+                    .filter(file -> file.startsWith(disk + "/"))
+                    .collect(Collectors.toSet());
+            if (mapped.isEmpty()
+                    || Commands.run(Commands.concat(List.of("sync"), List.copyOf(mapped)))
+                                    .code()
+                            == 0) {
+                return true;
+            }
+            // A file that was renamed or deleted meanwhile is no I/O error.
+            if (!tried.isEmpty() && mapped.containsAll(tried)) {
+                return false;
+            }
+            tried = mapped;
+        }
+    }
+
+    private static Path directory(ProcessHandle process) {
+        return Path.of("/proc/" + process.pid());
     }
 
     /**
