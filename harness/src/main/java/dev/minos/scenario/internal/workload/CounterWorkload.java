@@ -91,20 +91,32 @@ public final class CounterWorkload implements WorkloadProvider {
     private static CheckResult check(History history, CheckContext context) {
         CheckOptions options = context.options().withModel(Models.named("counter"));
         return CheckResult.of(
-                ReadsPromise.judge(history, context.mode(), options), example -> explain(example, history));
+                ReadsPromise.judge(history, context.mode(), options),
+                example -> explain(example, history, context.mode()));
     }
 
     /**
      * A read after a lost update looks stale. Two adds that swapped the same number prove the loss, unless an add in the
      * other direction may have brought that number back.
      */
-    private static Anomaly explain(Counterexample example, History history) {
+    private static Anomaly explain(Counterexample example, History history, String mode) {
         Map<Object, Operation> swaps = new HashMap<>();
-        List<Operation> adds = IntStream.range(0, history.size())
+        List<Operation> ofKey = IntStream.range(0, history.size())
                 .mapToObj(history::operation)
-                .filter(op -> op.f().equals("add") && op.outcome() != Outcome.FAIL)
-                .filter(op -> Objects.equals(op.key(), example.key()))
+                .filter(op -> op.outcome() != Outcome.FAIL && Objects.equals(op.key(), example.key()))
                 .toList();
+        List<Operation> adds = ofKey.stream().filter(op -> op.f().equals("add")).toList();
+        // An add that may be of -1 is also sent again, and a failover can then make it count twice.
+        boolean onlyGrows = adds.stream().allMatch(add -> add.argument() instanceof Number n && n.longValue() == 1);
+        for (Operation read : ofKey) {
+            if (onlyGrows && mode.equals(read.mode()) && isTooHigh(read, adds)) {
+                return Anomaly.of(
+                        "unwritten-value",
+                        "A read of key " + read.key() + " by process " + read.process() + " returned " + read.result()
+                                + ", but fewer adds can have taken effect by then.",
+                        Anomaly.Evidence.of("the read", read));
+            }
+        }
         for (Operation add : adds) {
             Operation twin =
                     add.result() == null || add.invoked() > example.culprit().completed()
@@ -118,6 +130,14 @@ public final class CounterWorkload implements WorkloadProvider {
             }
         }
         return Anomaly.of(WRONG_COUNT, example);
+    }
+
+    /** No lost write explains such a count. The adds are in the order of their invocations. */
+    private static boolean isTooHigh(Operation read, List<Operation> adds) {
+        return read.result() instanceof Number count
+                && count.longValue() > 0
+                && (count.longValue() > adds.size()
+                        || adds.get(count.intValue() - 1).invoked() > read.completed());
     }
 
     private static boolean mayUndo(Operation other, Operation first, Operation second) {

@@ -16,6 +16,8 @@ import dev.minos.system.Guarantee;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CounterWorkloadTest {
     private final HistoryBuilder history = History.builder();
@@ -43,6 +45,18 @@ final class CounterWorkloadTest {
         add(0, 1);
         add(0, 1);
         assertEquals(Validity.VALID, checkReading(2).validity());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, wrong-count", "2, wrong-count", "3, unwritten-value"})
+    void noLossExplainsACountAboveTheAddsSoFar(long count, String name) {
+        add(0, 1);
+        history.invoke(3, "add", "c0", 1L).info(3);
+        history.invoke(1, "add", "c0", 1L).fail(1);
+        history.in("consistent").invoke(2, "read", "c0").ok(2, 0L);
+        history.in("consistent").invoke(2, "read", "c0").ok(2, count);
+        add(2, 3);
+        assertEquals(name, checkReading(3).anomalies().get(0).name());
     }
 
     private void add(long from, long to) {
