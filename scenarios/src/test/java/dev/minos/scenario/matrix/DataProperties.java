@@ -67,7 +67,7 @@ final class DataProperties {
                 assertEquals(drawn, ScenarioFile.parse("again.yaml", ScenarioYaml.text(drawn)));
                 // Clients that read damage may never write enough.
                 String text = ScenarioYaml.text(drawn)
-                        .replaceFirst(", within: \\w+", large == Large.KEPT ? "$0" : ", within: 500ms");
+                        .replaceFirst(", within: \\w+", large == Large.KEPT ? "$0" : ", within: 1s");
                 runs.add(() -> mistake(ScenarioFile.parse("drawn.yaml", text), large));
             }
         }
@@ -75,33 +75,28 @@ final class DataProperties {
     }
 
     private static String mistake(Scenario scenario, Large large) throws Exception {
-        String last = "";
-        for (int seed = 0; seed < 12; seed++) {
-            RunResult result;
-            try {
-                result = TestbedProperties.run(scenario, new Store(large, 100), seed);
-            } catch (IOException e) {
-                return large == Large.REFUSED && e.toString().endsWith("Lower 'value-size'.") ? "" : e.toString();
-            }
-            last = scenario.workload().kind() + " " + large + ": " + result.sentence();
-            if (result.conclusion() != Conclusion.UNKNOWN) {
-                boolean isRight = large == Large.KEPT
-                        ? result.conclusion() == Conclusion.EXPECTED
-                        : result.conclusion() == Conclusion.VIOLATED && last.contains(ValueSize.DAMAGED);
-                return isRight ? "" : last;
-            }
+        RunResult result;
+        try {
+            result = TestbedProperties.run(scenario, new Store(large, 100), 0);
+        } catch (IOException e) {
+            return large == Large.REFUSED && e.toString().endsWith("Lower 'value-size'.") ? "" : e.toString();
         }
-        return "never decided: " + last;
+        boolean isRight = large == Large.KEPT
+                ? result.conclusion() == Conclusion.EXPECTED
+                : result.conclusion() == Conclusion.VIOLATED
+                        && result.sentence().contains(ValueSize.DAMAGED);
+        return isRight ? "" : scenario.workload().kind() + " " + large + ": " + result.sentence();
     }
 
     @Property(tries = 20)
-    void theLimitThatIsFoundIsSafeAndClose(@ForAll Large large, @ForAll @IntRange(min = 8, max = 200_000) int limit)
-            throws Exception {
+    void theLimitThatIsFoundAvoidsRefusalsAndHidesNoDamage(
+            @ForAll Large large, @ForAll @IntRange(min = 8, max = 200_000) int limit) throws Exception {
+        // A store that damages even the first probe may be interpreting its values.
+        boolean isUnlimited = large == Large.KEPT || (large != Large.REFUSED && limit >= 36);
         ValueLimits limits = ValueLimits.find(new Store(large, limit));
         for (String kind : List.of("registers", "rw-register")) {
             int found = limits.largest(Data.withMaxSteps(scenario(kind), 1).workload());
-            assertTrue(
-                    large == Large.KEPT ? found == 256 << 10 : found <= limit && found * 3 + 36 > limit, kind + found);
+            assertTrue(isUnlimited ? found == 256 << 10 : found <= limit && found * 3 + 36 > limit, kind + found);
         }
         assertEquals(0, limits.largest(scenario("log").workload()));
     }

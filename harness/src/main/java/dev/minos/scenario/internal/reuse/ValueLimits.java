@@ -73,9 +73,9 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes)
         int good = 0;
         int factor = 4;
         for (int size = SMALLEST; good < Math.min(stated, LARGEST_PROBE); size = Math.min(stated, good * factor)) {
-            // The margin is for longer keys. Damage within a stated limit is for a run to report.
+            // The margin is for longer keys. Only a refusal is a limit: damage is for a run to report.
             Result result = trip.of(way, Math.min(stated, size + size / 8), 1);
-            boolean fits = result == Result.INTACT || (result == Result.DAMAGED && good > 0 && stated != UNSTATED);
+            boolean fits = result == Result.INTACT || (result == Result.DAMAGED && good > 0);
             good = fits ? size : good;
             if (good == 0 || factor == 2) {
                 break;
