@@ -128,7 +128,7 @@ final class UsedKeys {
             Operation write = ofClients.operation(i);
             boolean isOk = write.outcome() == Outcome.OK;
             boolean isServed = isOk && ofClients.invokedNanos(i) > context.disturbedNanos();
-            if (isOk || write.mode() == null) {
+            if (isOk) {
                 committing.add(write.mode());
             }
             for (Request again : state.writeAgain(context, write, number)) {
