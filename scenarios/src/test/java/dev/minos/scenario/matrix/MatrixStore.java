@@ -155,6 +155,10 @@ final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag
     }
 
     private Reply changeLocked(String node, Request request) {
+        // The lock of a single counter stops only the compare-and-sets of its adds.
+        if (cell.is("counter") && cell.keys() == Cell.Extent.ONE && request instanceof Request.Write) {
+            return data.serve(request, data::latest);
+        }
         if (cell.misbehaviour() == Misbehaviour.LOCKS_USED_KEYS || !isQuiet || !node.equals("n3")) {
             refusals++;
             return Reply.fail("locked", node);

@@ -13,6 +13,7 @@ import dev.minos.scenario.internal.client.Session;
 import dev.minos.scenario.internal.finals.Results.Status;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
+import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.ArrayList;
@@ -149,6 +150,11 @@ final class UsedKeys {
                 .toList();
     }
 
+    private Reply sendAside(ClientSession at, Request write) {
+        return context.otherReads()
+                .record(ClientSession.Invocation.of(write), at.node(), () -> at.send(write), Reply::result);
+    }
+
     /** Null if some node accepts the write. That node is asked first for the next key. */
     private @Nullable String refusal(WorkloadState state, Owed owed, Session session) {
         String error = null;
@@ -159,12 +165,19 @@ final class UsedKeys {
                     .orElseThrow();
             ClientSession at = session.at(nodes.get(0));
             // Only the history of registers gets further reads. Other checkers would miss the write in the final ones.
-            Reply reply = kind.isOfRegisters()
-                    ? at.execute(write)
-                    : context.otherReads()
-                            .record(ClientSession.Invocation.of(write), at.node(), () -> at.send(write), Reply::result);
-            // A lock may still be held.
-            if (reply.outcome() == Outcome.OK || (write instanceof Request.Acquire && reply.decided())) {
+            Reply reply = kind.isOfRegisters() ? at.execute(write) : sendAside(at, write);
+            // Clients that only compare and set gain nothing from a key that takes plain writes.
+            if (reply.outcome() == Outcome.OK
+                    && owed.failures > 0
+                    && !kind.isOfRegisters()
+                    && kind.needs().contains(Capability.CAS)
+                    && write instanceof Request.Write plain) {
+                write = new Request.Cas(plain.key(), plain.value(), plain.value());
+                reply = sendAside(at, write);
+            }
+            // A lock may still be held, and an earlier attempt may have changed the value since.
+            boolean mayMismatch = write instanceof Request.Acquire || write instanceof Request.Cas;
+            if (reply.outcome() == Outcome.OK || (mayMismatch && reply.decided())) {
                 return null;
             }
             error = reply.isUnsupported() ? error : String.valueOf(reply.error());
