@@ -186,7 +186,7 @@ final class CoverageProperties {
     void everyFaultRunsEarlyAndChainsKeepMuchOfTheTime(@ForAll long seed) throws IOException {
         SimulatedStore store = SimulatedStore.LIGHT_RAFT;
         List<Ran> all = minutes(10, store, seed);
-        List<List<String>> early = all.subList(0, all.size() / 2).stream()
+        List<List<String>> early = minutes(4, store, seed).stream()
                 .map(ran -> ran.episode().fitted().faults().stream()
                         .map(fault -> FaultKind.of(fault).verb())
                         .toList())

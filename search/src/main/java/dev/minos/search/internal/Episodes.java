@@ -13,6 +13,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Bystander;
 import dev.minos.scenario.internal.generate.Chains;
+import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Combinations;
 import dev.minos.scenario.internal.generate.Contention;
@@ -23,6 +24,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Operations;
 import dev.minos.scenario.internal.generate.Outages;
+import dev.minos.scenario.internal.generate.Pairs;
 import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.Stage;
 import dev.minos.scenario.internal.generate.Strategy;
@@ -156,7 +158,10 @@ final class Episodes {
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
         regressions.addAll(Regressions.of(earlier, system, scope));
         if (!system.carriesMessages() && !scope.crashRules().isAlone()) {
-            bursts.addAll(scope.repertoire().workloads().keySet());
+            // The rest run beside these under the first faults.
+            bursts.addAll(Choices.preferring(
+                    List.copyOf(scope.repertoire().workloads().keySet()),
+                    name -> Pairs.Kind.of(name) != Pairs.Kind.OTHER));
         }
     }
 
@@ -317,7 +322,8 @@ final class Episodes {
 
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
     synchronized boolean started(ClusterUse use, Cluster running, Duration took) {
-        startUp = took;
+        // A single node starts sooner, which does not make the store light.
+        startUp = use.isOfOneNode() && system.sizes().size() > 1 && !startUp.isZero() ? startUp : took;
         combinations.alsoAimAt(system.services().stream().filter(running::isUp).toList());
         ClusterSettings settings = use.settings();
         if (settings == null) {

@@ -276,7 +276,7 @@ public final class Search {
             job.warm.discard();
             int most = limits.bytes().values().stream().reduce(0, Math::max);
             listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
-                    + " came back intact; episodes keep within that");
+                    + " were accepted; episodes keep within that");
         }
     }
 

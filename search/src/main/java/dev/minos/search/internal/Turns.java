@@ -47,7 +47,7 @@ final class Turns {
         boolean isSingle = first.suitsOneNode()
                 && !isSharded
                 && sizes.contains(1)
-                && singleMillis + 1_000 < SHARE_OF_SINGLE_NODES * millis
+                && singleMillis + 1_000 + 3 * speed.restart().toMillis() < SHARE_OF_SINGLE_NODES * millis
                 && (single == null || single.equals(use) || !single.isOfOneNode())
                 && share(first, 1, timeout, speed) > 0;
         if (isSingle) {

@@ -25,7 +25,7 @@ public final class Choices {
     }
 
     /** The options that pass the test, or all if none does. */
-    static <T> List<T> preferring(List<T> options, Predicate<T> test) {
+    public static <T> List<T> preferring(List<T> options, Predicate<T> test) {
         return options.stream().anyMatch(test) ? options.stream().filter(test).toList() : options;
     }
 

@@ -69,7 +69,7 @@ public final class SingleFaults implements Strategy {
         // While a kind is untried, the time is saved for a cluster that can have it.
         boolean waits = untried(stage.repertoire().faults(), Set.of()).findAny().isPresent();
         return hasUntried(stage)
-                ? 0.3
+                ? (stage.speed().isLight() ? 0.45 : 0.25)
                 : waits || lacking(stage, stage.anytimeFaults()).isEmpty() ? 0 : 0.2;
     }
 
