@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.Limits;
+import dev.minos.scenario.internal.result.MissedClients;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
@@ -282,7 +283,9 @@ public final class ScenarioRun {
     private RunResult conclude(Observed observed) throws IOException {
         RunningTally tally = observed.tally();
         RunVerdict verdict = tally == null ? ofHistory(observed) : ofTally(observed, tally);
-        String remark = verdict.conclusion() == Conclusion.EXPECTED ? "" : disks.remark(verdict.sentence());
+        String remark = verdict.conclusion() == Conclusion.EXPECTED
+                ? missedClients(observed)
+                : disks.remark(verdict.sentence());
         if (!remark.isEmpty()) {
             verdict = Verdicts.of(
                     verdict.modes(),
@@ -304,6 +307,16 @@ public final class ScenarioRun {
                 conditions,
                 verdict.cause(),
                 recorded.observations());
+    }
+
+    private String missedClients(Observed observed) throws IOException {
+        return observed.tally() != null
+                ? ""
+                : MissedClients.warning(
+                        facts.directory().path(),
+                        List.copyOf(observed.voters()),
+                        observed.history(),
+                        observed.endNanos());
     }
 
     private RunVerdict ofHistory(Observed observed) throws IOException {

@@ -25,12 +25,13 @@
         ...kinds.map(({ k, label }) => ({ label, kind: k, values: data.answered[k] })),
         { label: "failed or indeterminate", kind: -1, dashed: true, values: sum(data.unanswered) },
       ],
+      range: (u, min, max) => [0, Math.max(1, 1.05 * ((!group.zoomed && peakOfWorkload(u, data)) || max))],
       format: figures,
     });
     latencies(host, group, book(host.dataset.run), kinds);
     chart(host, group, data, {
       title: "Availability (%)",
-      note: "Share of time in which clients were served, averaged over their nodes.",
+      note: "Share of time in which a node served the mode, averaged over the nodes with clients.",
       x: times,
       lines: kinds.map(({ k, label }) => ({ label, kind: k, values: data.availability[k] })),
       range: [-3, 103],
@@ -41,6 +42,13 @@
     if (data.nodes.some(node => node.commits.length)) commits(host, group, data);
     if (data.links.lanes.length) links(host, group, data);
     host.append(element("p", { class: "hint carried" }, carried(data)));
+  }
+
+  /** The highest value before the final reads, which are not paced and would flatten the run. */
+  function peakOfWorkload(u, data) {
+    const [end] = data.phases.find(phase => phase[2] === "final reads") || [Infinity];
+    const shown = u.data.filter((_, s) => s > 0 && u.series[s].show);
+    return Math.max(0, ...shown.flatMap(values => values.filter((_, i) => u.data[0][i] + data.slice / 2 <= end)));
   }
 
   /** What of the run is on the page, and what is not. */

@@ -134,7 +134,7 @@ class SuitePageTest {
         String table = part(page(directory), "<section id=\"read_modes\"", "</section>");
 
         List<String> cells = all("<td class=\"n\">(.*?)</td>", part(table, "<code>stale<", "</tr>"));
-        assertEquals(List.of("74.9 %", "25 %", "<small>no client</small>", "25 %"), cells.subList(5, 9));
+        assertEquals(List.of("66.6 %", "25 %", "<small>no client</small>", "25 %"), cells.subList(5, 9));
     }
 
     /** One key is written twice at the start; each read then returns the new value, the old one, or fails. */

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.Fault;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.RunDirectory;
@@ -54,10 +54,11 @@ public final class Availability {
     private final List<FaultPhase> faults;
     private final long begunNanos;
     private final long endNanos;
-    private final List<FaultPhase> partitions = new ArrayList<>();
+    /** The faults without the time of their injection and healing. */
+    private final List<FaultPhase> certain = new ArrayList<>();
+
     private final Map<String, Map<String, Service>> byModeAndNode = new TreeMap<>();
     private final Map<String, Histogram> latencyMicros = new HashMap<>();
-    private final List<Long> electedNanos = new ArrayList<>();
     private long lastNanos;
 
     /** The times and nodes that a share covers. */
@@ -107,40 +108,40 @@ public final class Availability {
     }
 
     /**
-     * What the clients of one mode got at one node. Clients follow redirects across a partition.
+     * What the clients of one mode got at one node. Every share is a part of this one timeline.
      *
-     * @param byOwnSide takes a response from across a partition for a failure
-     * @param servedIn the partitions during which a request was sent and then served by the node's side
+     * @param servedIn the faults during which a request was sent and then served
+     * @param silentIn the faults that count as an outage from start to end
      */
-    private record Service(Outages byAnyNode, Outages byOwnSide, Set<FaultPhase> servedIn) {
-        long servedNanos(@Nullable FaultPhase partition, long from, long to) {
-            if (partition == null) {
-                return byAnyNode.servedNanos(from, to);
+    private record Service(Outages outages, Set<FaultPhase> servedIn, List<FaultPhase> silentIn) {
+        long servedNanos(long from, long to) {
+            long served = outages.servedNanos(from, to);
+            for (FaultPhase phase : silentIn) {
+                if (phase.fromNanos() < to && from < phase.toNanos()) {
+                    served -= outages.servedNanos(Math.max(from, phase.fromNanos()), Math.min(to, phase.toNanos()));
+                }
             }
-            // If a side served nothing, the time until its clients noticed is no service.
-            long served = byOwnSide.servedNanos(from, to);
-            return servedIn.contains(partition) || served == byOwnSide.observedNanos(from, to) ? served : 0;
+            return served;
         }
     }
 
     private record Invocation(String mode, String node, Service service, long nanos) {
         void failed() {
-            service.byAnyNode.failed(nanos);
-            service.byOwnSide.failed(nanos);
+            service.outages.failed();
         }
 
-        void succeeded(long completedNanos, String responder, List<FaultPhase> partitions) {
-            service.byAnyNode.succeeded(nanos, completedNanos);
-            for (FaultPhase partition : partitions) {
-                if (partition.covers(completedNanos) && partition.separates(node, responder)) {
-                    service.byOwnSide.failed(nanos);
+        void succeeded(long completedNanos, String responder, List<FaultPhase> phases) {
+            for (FaultPhase phase : phases) {
+                // Only the testbed's clients can follow a redirect across a partition.
+                if (phase.covers(completedNanos) && phase.separates(node, responder)) {
+                    failed();
                     return;
                 }
-                if (partition.covers(completedNanos) && partition.covers(nanos)) {
-                    service.servedIn.add(partition);
+                if (phase.covers(completedNanos) && phase.covers(nanos)) {
+                    service.servedIn.add(phase);
                 }
             }
-            service.byOwnSide.succeeded(nanos, completedNanos);
+            service.outages.succeeded(nanos, completedNanos);
         }
     }
 
@@ -165,18 +166,36 @@ public final class Availability {
             }
         }
         RunInfo run = RunInfo.read(directory);
-        List<FaultPhase> phases = FaultPhase.of(FaultWindow.read(files.faults(), Long.MAX_VALUE), run.nodes());
+        List<FaultWindow> certain = FaultWindow.certain(files.faults());
+        // A partition has sides only while it is complete, but a node is still away while it restarts.
+        List<FaultWindow> active = Stream.concat(
+                        certain.stream().filter(one -> Fault.cutsLinks(one.fault())),
+                        FaultWindow.read(files.faults(), Long.MAX_VALUE).stream()
+                                .filter(one -> !Fault.cutsLinks(one.fault())))
+                .toList();
+        List<FaultPhase> phases = FaultPhase.of(active, run.nodes());
         long ended = run.endedNanos() > 0 ? run.endedNanos() : Long.MAX_VALUE;
         Availability read = new Availability(run.nodes(), phases, run.begunNanos(), ended);
-        read.partitions.addAll(FaultPhase.of(FaultWindow.certain(files.faults()), run.nodes()));
-        read.partitions.removeIf(phase -> phase.minority().isEmpty());
-        RunEvents.events(directory.resolve(RunEvents.FILE)).stream()
-                .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
-                .forEach(event -> read.electedNanos.add(event.fromNanos()));
+        read.certain.addAll(FaultPhase.of(certain, run.nodes()));
         Map<String, Invocation> pending = new HashMap<>();
         RunFiles.lines(files.history(), event -> read.add(event, pending));
         pending.values().forEach(Invocation::failed);
+        read.nodes.forEach(read::findSilence);
         return read;
+    }
+
+    /** Clients that wait in one mode send no request of another, so a node with any outage must show that it serves. */
+    private void findSilence(String node) {
+        List<Service> services = byModeAndNode.values().stream()
+                .flatMap(byNode -> Stream.ofNullable(byNode.get(node)))
+                .toList();
+        for (FaultPhase phase : certain) {
+            long to = Math.min(phase.toNanos(), endNanos);
+            if (to - phase.fromNanos() >= Outages.PATIENCE_NANOS
+                    && services.stream().anyMatch(one -> one.outages.anyDuring(phase.fromNanos(), to))) {
+                services.stream().filter(one -> !one.servedIn.contains(phase)).forEach(one -> one.silentIn.add(phase));
+            }
+        }
     }
 
     /**
@@ -232,7 +251,7 @@ public final class Availability {
     private Invocation invoke(String mode, String node, long nanos) {
         Service service = byModeAndNode
                 .computeIfAbsent(mode, first -> new HashMap<>())
-                .computeIfAbsent(node, first -> new Service(new Outages(nanos), new Outages(nanos), new HashSet<>()));
+                .computeIfAbsent(node, first -> new Service(new Outages(nanos), new HashSet<>(), new ArrayList<>()));
         return new Invocation(mode, node, service, nanos);
     }
 
@@ -254,7 +273,7 @@ public final class Availability {
             return;
         }
         if (type.equals("ok") || event.path("error").asText().equals(Reply.MISMATCH)) {
-            request.succeeded(nanos, event.path("node").asText(), partitions);
+            request.succeeded(nanos, event.path("node").asText(), certain);
             latencyMicros
                     .computeIfAbsent(request.mode, first -> new Histogram(2))
                     .recordValue(Math.max(0, nanos - request.nanos) / 1000);
@@ -272,37 +291,27 @@ public final class Availability {
             return between(mode, begunNanos, endNanos);
         }
         Share sum = Share.NONE;
-        for (FaultPhase phase : scope == Scope.FAULTS ? faults : partitions) {
-            if (scope == Scope.FAULTS) {
-                sum = sum.plus(between(mode, phase.fromNanos(), phase.toNanos()));
-            } else if (!phase.isMostlyElection(electedNanos)) {
-                Set<String> side = scope == Scope.MAJORITY ? phase.majority() : phase.minority();
-                sum = sum.plus(share(mode, side, phase, phase.fromNanos(), phase.toNanos()));
-            }
+        for (FaultPhase phase : faults) {
+            Collection<String> at =
+                    scope == Scope.FAULTS ? nodes : scope == Scope.MAJORITY ? phase.majority() : phase.minority();
+            sum = sum.plus(share(mode, at, phase.fromNanos(), phase.toNanos()));
         }
         return sum;
     }
 
-    /** How many partitions do not count for the sides, because an election took most of their time. */
-    public long shortPartitions() {
-        return partitions.stream()
-                .filter(phase -> phase.isMostlyElection(electedNanos))
-                .count();
-    }
-
     /** At all nodes, between two times of the run's clock. */
     public Share between(String mode, long fromNanos, long toNanos) {
-        return share(mode, nodes, null, fromNanos, toNanos);
+        return share(mode, nodes, fromNanos, toNanos);
     }
 
-    private Share share(String mode, Collection<String> at, @Nullable FaultPhase partition, long from, long until) {
+    private Share share(String mode, Collection<String> at, long from, long until) {
         long to = Math.max(from, Math.min(until, Math.min(endNanos, lastNanos)));
         Share sum = new Share(0, 0, at.size() * (to - from));
         for (String node : at) {
             Service service = byModeAndNode.getOrDefault(mode, Map.of()).get(node);
             if (service != null) {
-                long observed = service.byAnyNode.observedNanos(from, to);
-                sum = sum.plus(new Share(service.servedNanos(partition, from, to), observed, 0));
+                long observed = service.outages.observedNanos(from, to);
+                sum = sum.plus(new Share(service.servedNanos(from, to), observed, 0));
             }
         }
         return sum;

@@ -46,16 +46,6 @@ record FaultPhase(long fromNanos, long toNanos, Set<String> majority, Set<String
                 || (minority.contains(one) && majority.contains(other));
     }
 
-    /** Whether it was a partition that ended so soon after an election that its sides would measure the schedule. */
-    boolean isMostlyElection(List<Long> electedNanos) {
-        return !majority.isEmpty()
-                && electedNanos.stream()
-                        .filter(this::covers)
-                        .min(Long::compare)
-                        .filter(nanos -> nanos - fromNanos > toNanos - nanos)
-                        .isPresent();
-    }
-
     /** There are sides only if "reaches in both directions" divides the nodes; in a ring or a bridge it overlaps. */
     private static FaultPhase of(long from, long to, List<String> nodes, Set<String> cut) {
         Set<Set<String>> sides = new HashSet<>();

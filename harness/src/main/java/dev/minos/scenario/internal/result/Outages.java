@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When the clients of one mode at one node were not served. An outage begins when a request is sent that does not
- * succeed, or when one has waited for {@link #PATIENCE_NANOS}, but not before the last success. The next success ends it.
+ * When one node did not serve one mode. An outage begins with the last success before a failure, or when a request has
+ * waited for {@link #PATIENCE_NANOS} without any success. The next success ends it.
  * Completions must be reported in their order. One thread.
  */
 final class Outages {
@@ -27,19 +27,24 @@ final class Outages {
     /** @param firstNanos when the first request was sent; nothing is known of the time before */
     Outages(long firstNanos) {
         this.firstNanos = firstNanos;
+        this.lastSuccessNanos = firstNanos;
     }
 
-    void failed(long invokedNanos) {
-        sinceNanos = Math.min(sinceNanos, Math.max(invokedNanos, lastSuccessNanos));
+    void failed() {
+        sinceNanos = lastSuccessNanos;
     }
 
     void succeeded(long invokedNanos, long completedNanos) {
-        failed(invokedNanos + PATIENCE_NANOS);
+        sinceNanos = Math.min(sinceNanos, Math.max(invokedNanos + PATIENCE_NANOS, lastSuccessNanos));
         if (sinceNanos < completedNanos) {
             ended.add(new Span(sinceNanos, completedNanos));
         }
         lastSuccessNanos = completedNanos;
         sinceNanos = NEVER;
+    }
+
+    boolean anyDuring(long from, long to) {
+        return servedNanos(from, to) < observedNanos(from, to);
     }
 
     long observedNanos(long from, long to) {

@@ -55,16 +55,16 @@ final class AvailabilityProperties {
             for (Scope scope : Scope.values()) {
                 Share expected = Share.NONE;
                 for (int node = 0; node < NODES; node++) {
-                    int at = node;
-                    List<Request> own = requests.stream()
-                            .filter(one -> one.mode.equals(mode) && one.node == at && one.invoked < ENDED)
-                            .toList();
                     for (int phase = 1; phase < changes.size(); phase++) {
                         int from = changes.get(phase - 1);
                         int to = changes.get(phase);
                         if (from < ENDED && scopes.get(from).get(node).contains(scope)) {
-                            boolean isSide = scope == Scope.MAJORITY || scope == Scope.MINORITY;
-                            expected = expected.plus(isSide ? ofSide(own, scopes, from, to) : share(own, from, to));
+                            expected = expected.plus(inPhase(
+                                    at(node, requests, scopes),
+                                    mode,
+                                    from,
+                                    to,
+                                    scopes.get(from).get(node)));
                         }
                     }
                 }
@@ -73,7 +73,7 @@ final class AvailabilityProperties {
         }
     }
 
-    private static Share ofSide(List<Request> requests, List<List<Set<Scope>>> scopes, int from, int to) {
+    private static List<Request> at(int node, List<Request> requests, List<List<Set<Scope>>> scopes) {
         List<Request> own = new ArrayList<>();
         for (Request one : requests) {
             boolean served = one.served
@@ -82,9 +82,24 @@ final class AvailabilityProperties {
                             .equals(scopes.get(one.completed).get(one.responder));
             own.add(new Request(one.mode, one.node, one.invoked, one.completed, served, one.responder));
         }
-        Share share = share(own, from, to);
-        boolean servedAny = own.stream().anyMatch(one -> one.served && from <= one.invoked && one.completed < to);
-        return servedAny || share.percent() == 100 ? share : new Share(0, share.observedNanos(), share.wholeNanos());
+        return own.stream()
+                .filter(one -> one.node == node && one.invoked < ENDED)
+                .toList();
+    }
+
+    private static List<Request> of(String mode, List<Request> requests) {
+        return requests.stream().filter(one -> one.mode.equals(mode)).toList();
+    }
+
+    private static Share inPhase(List<Request> atNode, String mode, int from, int to, Set<Scope> scopes) {
+        Share share = share(of(mode, atNode), from, to);
+        boolean isSilent = scopes.contains(Scope.FAULTS)
+                && Math.min(to, ENDED) - from >= 5
+                && of(mode, atNode).stream().noneMatch(one -> one.served && from <= one.invoked && one.completed < to)
+                && MODES.stream()
+                        .map(any -> share(of(any, atNode), from, to))
+                        .anyMatch(any -> any.servedNanos() < any.observedNanos());
+        return isSilent ? new Share(0, share.observedNanos(), share.wholeNanos()) : share;
     }
 
     private static Share share(List<Request> own, int from, int to) {
@@ -103,7 +118,7 @@ final class AvailabilityProperties {
         boolean observed = own.stream().anyMatch(one -> one.invoked <= tick);
         boolean out = false;
         for (Request one : own) {
-            out |= last < one.completed && one.completed <= next && one.invoked + (one.served ? 5 : 0) <= tick;
+            out |= last < one.completed && one.completed <= next && (!one.served || one.invoked + 5 <= tick);
         }
         return new Share(observed && !out ? TICK : 0, observed ? TICK : 0, TICK);
     }

@@ -75,16 +75,16 @@ final class AvailabilityTest {
     void manyQuickFailuresCountAsMuchAsOneHang() throws IOException {
         Path run = run("isolate n0", ISOLATE_N0);
 
-        assertEquals(List.of("60 %", "0 %", "no client", "0 %"), row(run, "fails"));
+        assertEquals(List.of("59 %", "0 %", "no client", "0 %"), row(run, "fails"));
         assertEquals(row(run, "fails"), row(run, "hangs"));
         assertEquals(List.of("100 %", "100 %", "100 %", "no client"), row(run, "far"));
     }
 
     @Test
-    void aSideCountsOnlyWhatItsOwnNodesServed() throws IOException {
+    void aRedirectAcrossAPartitionIsAFailureInEveryColumn() throws IOException {
         Path run = run("isolate n0", ISOLATE_N0);
 
-        assertEquals(List.of("100 %", "100 %", "no client", "0 %"), row(run, "redirected"));
+        assertEquals(List.of("59 %", "0 %", "no client", "0 %"), row(run, "redirected"));
         assertEquals(List.of("100 %", "100 %", "no client", "100 %"), row(run, "local"));
     }
 
@@ -98,28 +98,30 @@ final class AvailabilityTest {
         files.fault(1, "installed", "isolate n0", 2_000 * MS, ISOLATE_N0).put("begun", 1_000 * MS);
         files.fault(1, "healed", "isolate n0", 5_000 * MS, ISOLATE_N0).put("begun", 4_000 * MS);
 
-        assertEquals(List.of("75 %", "62.5 %", "no client", "0 %"), row(files.write(directory), "write"));
+        assertEquals(List.of("65 %", "0 %", "no client", "0 %"), row(files.write(directory), "write"));
     }
 
     @Test
-    void aPartitionThatEndsSoonAfterTheElectionDoesNotCountForTheSides() throws IOException {
-        Path run = run("isolate n0", ISOLATE_N0);
-        String elected = "{\"time\":%s,\"event\":\"new-leader\",\"node\":\"n1\"}\n";
+    void aFaultAwayFromAllClientsIsNamed() throws IOException {
+        History responses = History.builder().build();
+        List<String> nodes = List.of("n0", "n1", "n2");
+        List<String> links = List.of("n2>n0", "n0>n2", "n2>n1", "n1>n2");
 
-        Files.writeString(run.resolve(RunEvents.FILE), elected.formatted(3_000 * MS));
-        assertEquals(List.of("60 %", "0 %", "no client", "0 %"), row(run, "fails"));
-
-        Files.writeString(run.resolve(RunEvents.FILE), elected.formatted(5_000 * MS));
-        assertEquals(List.of("60 %", "0 %", "no such side", "no such side"), row(run, "fails"));
+        for (String fault : List.of("isolate n2", "slow n2 50ms")) {
+            String warning = MissedClients.warning(run(fault, links), nodes, responses, Long.MAX_VALUE);
+            assertTrue(warning.startsWith("Warning: the faults affected only n2,"), warning);
+        }
+        assertEquals("", MissedClients.warning(run("isolate n0", ISOLATE_N0), nodes, responses, Long.MAX_VALUE));
+        assertEquals("", MissedClients.warning(run("", List.of()), nodes, responses, Long.MAX_VALUE));
     }
 
     @Test
     void onlyAPartitionHasSides() throws IOException {
-        List<String> none = List.of("60 %", "0 %", "no such side", "no such side");
+        List<String> none = List.of("59 %", "0 %", "no such side", "no such side");
 
         assertEquals(none, row(run("partition bridge", List.of("n0>n2", "n2>n0")), "fails"));
         assertEquals(none, row(run("delay n0 50ms", ISOLATE_N0), "fails"));
-        assertEquals(List.of("60 %", "no fault", "no such side", "no such side"), row(run("", List.of()), "fails"));
+        assertEquals(List.of("59 %", "no fault", "no such side", "no such side"), row(run("", List.of()), "fails"));
     }
 
     @Test
@@ -129,7 +131,7 @@ final class AvailabilityTest {
         Availability.read(run("isolate n0", ISOLATE_N0)).write(verdict);
 
         assertEquals(
-                "{'percent':60.0,'observedMillis':10000,'wholeMillis':30000}",
+                "{'percent':59.0,'observedMillis':10000,'wholeMillis':30000}",
                 verdict.at("/availability/hangs/overall").toString().replace('"', '\''));
         assertEquals(
                 "{'percent':null,'observedMillis':0,'wholeMillis':4000}",
@@ -142,7 +144,7 @@ final class AvailabilityTest {
         Files.writeString(run, Files.readString(run).replace("{", "{\"begun\":" + 1_000 * MS + ","));
 
         assertEquals(
-                new Availability.Share(5_000 * MS, 9_000 * MS, 27_000 * MS),
+                new Availability.Share(4_900 * MS, 9_000 * MS, 27_000 * MS),
                 Availability.read(directory).share("hangs", Scope.OVERALL));
     }
 

@@ -84,7 +84,7 @@ public final class ModeComparison {
                 .flatMap(run -> modes.stream().flatMap(mode -> run.finding(mode).stream()))
                 .anyMatch(finding -> finding.kind().isTolerated());
         return Markup.of(
-                "<p class=\"note\">{}Availability is the share of time in which a mode was served: overall, during faults, and on each side of a partition, unless an election took most of it. A side counts only what its own nodes served.{}</p>",
+                "<p class=\"note\">{}Availability is the share of time in which a node served a mode, averaged over the nodes with clients: 66.6 % while one of three is away. A redirect across a partition counts as a failure.{}</p>",
                 tolerated ? "◇ marks a violation that the scenario expects or allows; it is not a failure. " : "",
                 modes.stream().map(this::boundSource).toList());
     }

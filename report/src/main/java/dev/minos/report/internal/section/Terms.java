@@ -17,18 +17,15 @@ final class Terms {
     static final Markup P99 =
             number("p99 latency", "99th percentile over all successful requests, without the final reads.");
     static final Markup AVAILABILITY = number(
-            "availability",
-            "Share of time in which clients were served, averaged over their nodes. An outage runs from a request that fails or waits 0.5 s to the next success.");
+            "availability", "Share of time in which a node served the mode, averaged over the nodes with clients.");
     /** In the order of the scopes. */
     static final List<Markup> AVAILABILITIES = List.of(
             AVAILABILITY,
             number(Scope.FAULTS.title, "Availability at all nodes while a fault was active."),
             number(
                     Scope.MAJORITY.title,
-                    "Availability during partitions, on the side with more than half of the nodes, counting only its own responses."),
-            number(
-                    Scope.MINORITY.title,
-                    "Availability during partitions, on the other sides. A request that was redirected to the majority counts as not served."));
+                    "Availability during partitions, on the side with more than half of the nodes."),
+            number(Scope.MINORITY.title, "Availability during partitions, on the other sides."));
 
     static final Markup OUTAGE = number("longest outage", "Longest time without a successful response.");
 

@@ -84,10 +84,10 @@ final class ModeTable {
         if (isPartial) {
             lines.add("only the scenarios of registers are compared");
         }
-        long omitted = runs.stream().mapToLong(Availability::shortPartitions).sum();
-        if (omitted > 0) {
-            lines.add("the sides of " + omitted + (omitted == 1 ? " partition" : " partitions")
-                    + " are not compared: the election took most of the time");
+        if (runs.stream()
+                .anyMatch(run -> run.share(Workload.WRITE, Scope.FAULTS).wholeNanos() > 0)) {
+            lines.add(
+                    "available: the share of time in which a node served the mode, averaged over the nodes with clients");
         }
         return lines;
     }
