@@ -277,9 +277,21 @@ public final class YamlMap {
     public List<YamlMap> maps(String key) {
         List<YamlMap> maps = new ArrayList<>();
         for (Node element : sequence(key)) {
-            maps.add(asMap(element, "every entry of " + key));
+            if (!(element instanceof MappingNode map)) {
+                throw mistake(element, "Every entry of '" + key + "' must be a map.");
+            }
+            maps.add(new YamlMap(file, map));
         }
         return maps;
+    }
+
+    /** The keys of each entry of a list: only "" for an entry that is no map. Empty if there is no such list. */
+    public List<Set<String>> keysOfEntries(String key) {
+        return entries.get(key) instanceof SequenceNode list
+                ? list.getValue().stream()
+                        .map(entry -> entry instanceof MappingNode map ? new YamlMap(file, map).keys() : Set.of(""))
+                        .toList()
+                : List.of();
     }
 
     /** A list of words; a single word is a list of one. */

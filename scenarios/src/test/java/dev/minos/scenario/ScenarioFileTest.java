@@ -50,6 +50,28 @@ final class ScenarioFileTest {
             expect: {default: any}
             """;
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "plan     | {fault: kill leader, for: 3s} | use 'schedule'",
+                "plan     | wait: 3s | use 'schedule'",
+                "plan     | 1s +3s until 10 writes within 5s: kill leader | in quotes",
+                "schedule | 1s +3s until 10 writes within 5s: kill leader | use 'plan'",
+                "schedule | 1s +3s kill leader | use 'plan'",
+                "plan     | 1s +3s crash leader | use 'kill'",
+                "plan     | 1s +3s delay n1 200ms jitter 5ms | use 'slow'"
+            })
+    void aMistakenStepGetsTheRightAdvice(String key, String step, String advice) {
+        String text = GOOD.replaceFirst("(?s)schedule:.*2s", key + ":\n  - " + step);
+
+        String message =
+                String.valueOf(assertThrows(FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", text))
+                        .getMessage());
+
+        assertTrue(message.startsWith("f.yaml:12:") && message.contains(advice), message);
+    }
+
     @Test
     void everyPartIsRead() {
         Scenario scenario = ScenarioFile.parse("f.yaml", GOOD);

@@ -218,8 +218,10 @@ public final class FaultParser {
 
     static Fault failpoint(FaultKind kind, List<String> words) {
         if (words.size() < 2) {
-            throw new IllegalArgumentException("expected a failpoint and a target, such as 'block appends n3'");
+            throw new IllegalArgumentException("expected a failpoint and a target, such as '"
+                    + kind.examples().get(0) + "'" + meant(kind));
         }
+        Failpoint.Point point = point(kind, words.get(0));
         List<String> rest = new ArrayList<>(words.subList(2, words.size()));
         @Nullable String from = option("from", rest);
         @Nullable String after = option("after", rest);
@@ -230,10 +232,19 @@ public final class FaultParser {
         }
         return new Failpoint(
                 Failpoint.Action.valueOf(kind.name()),
-                point(words.get(0)),
+                point,
                 Target.parse(words.get(1)),
                 from == null ? null : Target.parse(from),
                 new Failpoint.Measure(delay, number(after, 0), number(times, Long.MAX_VALUE)));
+    }
+
+    /** The verbs of failpoints are also everyday words for other faults. */
+    private static String meant(FaultKind kind) {
+        return switch (kind) {
+            case DELAY -> ". To delay a node's messages, use 'slow', as in 'slow n1 200ms'";
+            case BLOCK -> ". To cut a node off, use 'isolate'";
+            default -> ". To crash a node, use 'kill'";
+        };
     }
 
     private static @Nullable String option(String name, List<String> words) {
@@ -258,13 +269,13 @@ public final class FaultParser {
         return Long.parseLong(text);
     }
 
-    private static Failpoint.Point point(String text) {
+    private static Failpoint.Point point(FaultKind kind, String text) {
         List<String> points = Arrays.stream(Failpoint.Point.values())
                 .map(point -> point.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .toList();
         if (!points.contains(text)) {
             throw new IllegalArgumentException(
-                    "unknown failpoint '" + text + "'; expected one of " + String.join(", ", points));
+                    "unknown failpoint '" + text + "'; expected one of " + String.join(", ", points) + meant(kind));
         }
         return Failpoint.Point.values()[points.indexOf(text)];
     }

@@ -62,6 +62,7 @@ public final class ScenarioReader {
 
     private static Scenario read(YamlMap yaml, @Nullable List<ReadMode> modes, boolean recorded) {
         Workload workload = WorkloadReader.read(yaml.allowing(KEYS).map("workload"), modes);
+        ScheduleReader.requireForms(yaml);
         Timing timing = timing(yaml);
         int nodes = yaml.number("nodes", 1, 5);
         ScheduleReader.Check check = recorded ? FaultLineCheck::problem : line -> FaultLineCheck.problem(line, nodes);

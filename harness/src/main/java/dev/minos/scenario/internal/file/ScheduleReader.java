@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,34 @@ public final class ScheduleReader {
     }
 
     private ScheduleReader() {}
+
+    /** The steps of a plan are text, and those of a schedule are maps. YAML also takes text with a colon for a map. */
+    static void requireForms(YamlMap yaml) {
+        List<Set<String>> plan = yaml.keysOfEntries("plan");
+        for (int i = 0; i < plan.size(); i++) {
+            if (!plan.get(i).contains("")) {
+                throw yaml.mistake(
+                        "plan",
+                        i,
+                        isText(plan.get(i))
+                                ? "Put this step in quotes: its colon makes it a YAML map."
+                                : "A step of a 'plan' is text, such as '1s +3s kill leader'. For maps, use 'schedule'.");
+            }
+        }
+        List<Set<String>> schedule = yaml.keysOfEntries("schedule");
+        for (int i = 0; i < schedule.size(); i++) {
+            if (isText(schedule.get(i))) {
+                throw yaml.mistake(
+                        "schedule",
+                        i,
+                        "A step of a 'schedule' is a map, such as {fault: kill leader, for: 3s}. For text, use 'plan'.");
+            }
+        }
+    }
+
+    private static boolean isText(Set<String> keys) {
+        return keys.size() == 1 && keys.stream().allMatch(key -> key.isEmpty() || key.contains(" "));
+    }
 
     static List<Step> schedule(YamlMap yaml, Check check) {
         List<Step> steps = new ArrayList<>();
