@@ -159,7 +159,10 @@ public final class Main implements Runnable {
         String text = exception.getMessage() == null ? "Wrong usage" : exception.getMessage();
         if (exception instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().get(0);
-            List<String> near = unmatched.getSuggestions();
+            List<String> near = word.equals("set")
+                            && exception.getCommandLine().getSubcommands().containsKey("put")
+                    ? List.of("kv put")
+                    : unmatched.getSuggestions();
             text = (word.startsWith("-") ? "There is no option '" : "'") + word + "'"
                     + (word.startsWith("-") ? "" : " is not expected here")
                     + (near.isEmpty() ? "" : "; did you mean '" + near.get(0) + "'?");

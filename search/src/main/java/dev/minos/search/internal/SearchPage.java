@@ -5,6 +5,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.result.ViolationText;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +38,25 @@ public record SearchPage(SearchRecord search, Path home) {
         String systems = Formats.visible(
                 search.starts().stream().map(Entry.Start::system).distinct().collect(Collectors.joining(", ")), 120);
         List<Markup> findings = new ArrayList<>();
+        List<Markup> names = new ArrayList<>();
         search.findings().stream()
                 .sorted(Comparator.comparing(search::isOutdated))
-                .forEach(one -> findings.add(finding(findings.size() + 1, one)));
+                .forEach(one -> {
+                    findings.add(finding(findings.size() + 1, one));
+                    names.add(Markup.when(
+                            !search.isOutdated(one),
+                            Markup.of(
+                                    "<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>",
+                                    findings.size(),
+                                    findings.size(),
+                                    Formats.visible(one.finding().description(), 200))));
+                });
         Markup main = Markup.of(
                 """
                 <header class="top"><span class="brand">Minos</span> <span>search</span> <span class="meta">{}</span></header>
                 <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
-                <h1 id="verdict-heading">{}</h1>{}{}</section>
+                <h1 id="verdict-heading">{}</h1>{}{}{}</section>
                 {}{}{}{}{}{}</main>
                 <footer><p>This page is computed from <code>journals/</code> and the kept episodes. Run the same command again to
                 continue the search, and <code>minos report</code> with several directories to merge them.</p></footer>
@@ -54,6 +66,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 Formats.mark(outcome),
                 Formats.outcome(outcome),
                 Formats.visible(search.sentence(), 400),
+                names,
                 search.remarks().stream()
                         .map(line -> Markup.of("<p>{}</p>", Formats.visible(line, 2000)))
                         .toList(),
@@ -84,7 +97,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 search.isOutdated(located) ? "Earlier finding" : "Finding",
                 number,
                 Formats.visible(finding.description(), 200),
-                Formats.visible(finding.sentence(), LONGEST_SENTENCE),
+                Formats.visible(introduction(finding), LONGEST_SENTENCE),
                 evidence(located),
                 Formats.count(Math.max(1, search.occurrences(finding)), "episode"),
                 Formats.duration(finding.afterMillis() * 1_000_000),
@@ -93,6 +106,16 @@ public record SearchPage(SearchRecord search, Path home) {
                 Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
                 block(reproduction.shown()),
                 block(List.of(reproduction.command())));
+    }
+
+    /** The finding's sentence without the anomaly, which the evidence below it describes. */
+    private static String introduction(Entry.Finding finding) {
+        return finding.counterexample().stream()
+                .map(line -> ViolationText.quoted(line, finding.sentence()))
+                .filter(quote -> !quote.isEmpty())
+                .reduce(
+                        finding.sentence(),
+                        (rest, quote) -> rest.replaceFirst(": ([Tt]he )?" + Pattern.quote(quote), ""));
     }
 
     /** The episode's own drawing, or the journal's text if there is none. */

@@ -29,12 +29,16 @@ public final class AnomalyText {
 
     private AnomalyText() {}
 
-    /** "anomaly: stale-read", or "anomalies: stale-read (3), missed-write". */
+    /** "anomaly: stale-read", or "anomalies: stale-read on 3 keys, missed-write", of a check that stops at a key's first. */
     public static String names(List<Anomaly> anomalies, Map<String, List<String>> details) {
+        return names(anomalies, details, " on %,d keys");
+    }
+
+    private static String names(List<Anomaly> anomalies, Map<String, List<String>> details, String format) {
         return (total(anomalies, details) == 1 ? "anomaly: " : "anomalies: ")
                 + plain(counts(anomalies, details).entrySet().stream()
                         .map(count -> count.getKey()
-                                + (count.getValue() == 1 ? "" : String.format(Locale.ROOT, " (%,d)", count.getValue())))
+                                + (count.getValue() == 1 ? "" : String.format(Locale.ROOT, format, count.getValue())))
                         .collect(Collectors.joining(", ")));
     }
 
@@ -62,7 +66,7 @@ public final class AnomalyText {
     public static List<String> lines(List<Anomaly> anomalies, Map<String, List<String>> details, History history) {
         List<String> lines = new ArrayList<>();
         if (total(anomalies, details) > 1) {
-            lines.add(names(anomalies, details));
+            lines.add(names(anomalies, details, " (%,d)"));
         }
         byName(anomalies).values().stream().limit(MAX_EXPLAINED).forEach(same -> explain(same.get(0), history, lines));
         return lines;

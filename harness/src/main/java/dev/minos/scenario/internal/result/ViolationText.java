@@ -65,6 +65,12 @@ public final class ViolationText {
         return rest;
     }
 
+    /** The description in a line of {@link #lines}, without its article, if the sentence quotes it; otherwise empty. */
+    public static String quoted(String line, String sentence) {
+        String text = line.strip().replaceFirst("^([\\w-]+: )?([Tt]he )?", "");
+        return text.contains(" ") && sentence.contains(text) ? text : "";
+    }
+
     /** The anomalies of one mode, without indentation. */
     public static List<String> of(ModeResult mode, Path directory) {
         List<String> lines = new ArrayList<>();

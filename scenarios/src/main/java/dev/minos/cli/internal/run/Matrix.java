@@ -37,6 +37,12 @@ final class Matrix {
     /** The table, and under it the reasons that it does not show and that later scenarios have scrolled away. */
     String of(List<RunResult> results, Map<String, String> skipped) {
         List<String> modes = columns(results);
+        // A mode that few scenarios have gets a line below their rows, so that the table does not wrap.
+        modes.removeIf(mode -> 10
+                        * results.stream()
+                                .filter(result -> RunVerdict.of(result).mode(mode) != null)
+                                .count()
+                < results.size());
         Map<String, Integer> widths = new HashMap<>();
         for (RunResult result : results) {
             for (ModeResult mode : result.modes()) {
@@ -57,6 +63,10 @@ final class Matrix {
             modes.forEach(mode -> text.append("  ").append(cell(result, mode, widths.getOrDefault(mode, 0))));
             text.append(
                     String.format(Locale.ROOT, "  %10d  %s%n", result.operations(), outcome(result) + lost(result)));
+            result.modes().stream()
+                    .map(ModeResult::mode)
+                    .filter(mode -> !modes.contains(mode))
+                    .forEach(mode -> text.append(pad("", first) + "  " + mode + ": " + cell(result, mode, 1) + "\n"));
         }
         skipped.forEach((name, reason) ->
                 text.append(pad(name, first) + "  " + paint(YELLOW, "skipped") + ": " + reason + "\n"));

@@ -38,7 +38,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = "Run scenarios against a real cluster and check what the clients observed.",
+        sortOptions = false,
+        abbreviateSynopsis = true,
         footer = {
+            "",
+            "Examples:",
+            "  minos run isolated-leader --seed 7",
+            "  minos run standard --system etcd",
+            "  minos run mine.yaml --system store.yaml",
             "",
             "Exit codes: 0 as expected; 1 violated, or an expected violation not found;",
             "2 unknown; 3 the testbed itself failed; 64 wrong usage; 65 unreadable input,",
@@ -53,6 +60,14 @@ public final class RunCommand extends Subcommand {
             paramLabel = "SCENARIO|SUITE|FILE.yaml",
             description = "Scenarios, suites or scenario files to run. Default: the suite 'quick'.")
     private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--system",
+            paramLabel = "NAME|FILE.yaml|CLASS",
+            defaultValue = Places.MINOS,
+            description = "System under test: a shipped system such as etcd, or a system file"
+                    + " (docs/reference/system.md). Default: minos, or the store that a Compose project runs.")
+    private String system = Places.MINOS;
 
     @Option(
             names = "--seed",
@@ -105,14 +120,6 @@ public final class RunCommand extends Subcommand {
             names = "--pcap",
             description = "Capture all packets between the nodes in packets.pcap (namespace network).")
     private boolean pcap;
-
-    @Option(
-            names = "--system",
-            paramLabel = "minos|FILE.yaml|CLASS",
-            defaultValue = Places.MINOS,
-            description = "System under test: Minos' own nodes, or a store described by a system file"
-                    + " (docs/reference/system.md). Default: minos, or the store that a Compose project runs.")
-    private String system = Places.MINOS;
 
     @Option(
             names = "--no-preflight",

@@ -113,7 +113,9 @@ final class Running {
         LiveRuns live = new LiveRuns(suite, seed, directory.path());
         SuiteRun fresh = new SuiteRun(suite, isWatched ? setup.watchedBy(live::began) : setup, directory, result -> {
             live.ended(result);
-            tell(result, suite);
+            if (wasRun(result, suite, directory)) {
+                tell(result, suite);
+            }
         });
         SuiteRun run = style.reusesClusters() ? fresh.reusingClusters() : fresh;
         live.stopsBy(run::interrupt);
@@ -162,9 +164,16 @@ final class Running {
     /** The page of the runs; null where there is none. */
     private @Nullable Path conclude(Suite suite, List<RunResult> results, RunDirectory directory) throws IOException {
         terminal.println();
-        terminal.print(new Matrix(people.colours()).of(results, suite.skipped()));
+        List<RunResult> begun = results.stream()
+                .filter(result -> wasRun(result, suite, directory))
+                .toList();
+        terminal.print(new Matrix(people.colours()).of(begun, suite.skipped()));
+        if (begun.size() < results.size()) {
+            terminal.println("Not run: " + (results.size() - begun.size()) + " of " + results.size()
+                    + " scenarios, because the suite was interrupted.");
+        }
         terminal.println();
-        ModeTable comparison = new ModeTable(results);
+        ModeTable comparison = new ModeTable(begun);
         List<String> rows = comparison.rows();
         if (!rows.isEmpty()) {
             rows.forEach(terminal::println);
@@ -180,6 +189,11 @@ final class Running {
             machine.flush();
         }
         return page;
+    }
+
+    /** The scenarios that an interrupted suite leaves out get no directory of their own. */
+    private static boolean wasRun(RunResult result, Suite suite, RunDirectory directory) {
+        return isOne(suite) || !result.directory().equals(directory.path());
     }
 
     private void tell(RunResult result, Suite suite) {

@@ -62,7 +62,14 @@ import picocli.CommandLine.Unmatched;
         name = "search",
         mixinStandardHelpOptions = true,
         description = "Search for bugs with short random episodes of faults, and reproduce what is found.",
+        sortOptions = false,
+        abbreviateSynopsis = true,
         footer = {
+            "",
+            "Examples:",
+            "  minos search --system etcd --time 5m",
+            "  minos search --system store.yaml --faults partition,kill",
+            "  minos search --bin ./node.py -w lin-kv",
             "",
             "Exit codes: 0 nothing found; 1 something found; 2 too little was tested;",
             "3 the testbed itself failed; 64 wrong usage; 65 unreadable input, or a system",
@@ -81,9 +88,9 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Option(
             names = "--system",
-            paramLabel = "minos|FILE.yaml|CLASS",
-            description =
-                    "System under test, as for 'minos run'. Default: minos, or the store that a Compose project runs.")
+            paramLabel = "NAME|FILE.yaml|CLASS",
+            description = "System under test: a shipped system such as etcd, or a system file."
+                    + " Default: minos, or the store that a Compose project runs.")
     private String system = Places.MINOS;
 
     @Mixin

@@ -2,6 +2,7 @@ package dev.minos.cli.internal.search;
 
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.search.internal.Entry;
 import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchRecord;
@@ -91,7 +92,10 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
             line("Finding " + ++number + ": " + finding.description() + " (" + times
                     + (times == 1 ? " episode)" : " episodes)"));
             line("  " + finding.sentence());
-            finding.counterexample().forEach(this::line);
+            finding.counterexample().stream()
+                    .filter(text ->
+                            ViolationText.quoted(text, finding.sentence()).isEmpty())
+                    .forEach(this::line);
             if (!finding.reproduction().remark().isEmpty()) {
                 line("  faults   " + finding.reproduction().remark());
             }
