@@ -14,7 +14,14 @@ import java.util.stream.IntStream;
 
 /** Notices a run whose faults affected only nodes without clients. */
 public final class MissedClients {
+    private static final String START = "Warning: the faults affected only ";
+
     private MissedClients() {}
+
+    /** The warning with which a run's remark ends, if any. */
+    public static List<String> in(String remark) {
+        return remark.contains(START) ? List.of(remark.substring(remark.indexOf(START))) : List.of();
+    }
 
     /** A sentence for the verdict, or nothing. The final reads, from {@code endNanos} on, do not count. */
     public static String warning(Path run, List<String> nodes, History history, long endNanos) throws IOException {
@@ -38,8 +45,7 @@ public final class MissedClients {
             }
         });
         return Collections.disjoint(used, hit) && !Collections.disjoint(used, nodes)
-                ? "Warning: the faults affected only " + String.join(", ", hit)
-                        + ", which no client used; give each node a client."
+                ? START + String.join(", ", hit) + ", which no client used; give each node a client."
                 : "";
     }
 

@@ -108,7 +108,12 @@ final class AvailabilityTest {
         List<String> links = List.of("n2>n0", "n0>n2", "n2>n1", "n1>n2");
 
         for (String fault : List.of("isolate n2", "slow n2 50ms")) {
-            String warning = MissedClients.warning(run(fault, links), nodes, responses, Long.MAX_VALUE);
+            RunFilesFixture files = new RunFilesFixture(3, 10 * MS);
+            files.invoke(0, 0, "write", "n0");
+            files.invoke(11 * MS, 1, "final", "n2");
+            files.fault(1, "installed", fault, MS, links);
+            String warning = MissedClients.warning(files.write(directory), nodes, responses, 10 * MS);
+            assertEquals(List.of(warning), MissedClients.in("Limits met. " + warning));
             assertTrue(warning.startsWith("Warning: the faults affected only n2,"), warning);
         }
         assertEquals("", MissedClients.warning(run("isolate n0", ISOLATE_N0), nodes, responses, Long.MAX_VALUE));
