@@ -4,6 +4,7 @@ import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.overview.Change;
 import dev.minos.report.internal.section.Digest;
 import dev.minos.report.internal.section.ModeFigures;
 import dev.minos.report.internal.section.SaturationNote;
@@ -15,6 +16,9 @@ import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +26,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 public final class ComparisonPage {
     public static final String FILE = "comparison.html";
 
-    private final Map<String, Digest> before;
-    private final Map<String, Digest> after;
+    private final Map<String, List<Digest>> before;
+    private final Map<String, List<Digest>> after;
     private final List<String> scenarios;
 
-    private ComparisonPage(Map<String, Digest> before, Map<String, Digest> after) {
+    private ComparisonPage(Map<String, List<Digest>> before, Map<String, List<Digest>> after) {
         this.before = before;
         this.after = after;
         Set<String> both = new LinkedHashSet<>(before.keySet());
@@ -49,28 +56,57 @@ public final class ComparisonPage {
      * @throws IOException when a file cannot be read, or when the two have no scenario in common
      */
     public static Path write(Path before, Path after) throws IOException {
+        return write(before, after, line -> {});
+    }
+
+    /** The same, and {@code told} receives the page's conclusion, line by line. */
+    public static Path write(Path before, Path after, Consumer<String> told) throws IOException {
         Path target = after.toRealPath();
-        ComparisonPage page = new ComparisonPage(digests(before.toRealPath()), digests(target));
+        Map<String, String> names = new HashMap<>();
+        ComparisonPage page = new ComparisonPage(digests(before.toRealPath(), names), digests(target, names));
         if (page.scenarios.isEmpty()) {
             throw new IOException(before + " and " + after + " have no scenario in common");
         }
-        return Page.write(target.resolve(FILE), page.html(before, after));
+        return Page.write(target.resolve(FILE), page.html(before, after, told));
     }
 
-    private static Map<String, Digest> digests(Path directory) throws IOException {
-        Map<String, Digest> digests = new LinkedHashMap<>();
+    /** The runs by scenario. A replay is called NAME-N; {@code names} collects the scenario of each, for its own replays. */
+    private static Map<String, List<Digest>> digests(Path directory, Map<String, String> names) throws IOException {
+        Map<String, List<Digest>> digests = new LinkedHashMap<>();
         for (Path run : RunDirectories.runsOf(directory)) {
             Digest digest = Digest.of(run);
-            digests.put(digest.run().info().scenario(), digest);
+            String name = digest.run().info().scenario();
+            if (digest.run().info().suite().equals("replay")) {
+                String replayed = name.replaceFirst("-\\d+$", "");
+                name = names.getOrDefault(replayed, replayed);
+                names.put(digest.run().info().scenario(), name);
+            }
+            digests.computeIfAbsent(name, key -> new ArrayList<>()).add(digest);
         }
         return digests;
     }
 
-    private String html(Path beforePath, Path afterPath) {
-        List<String> changes = changes();
-        String heading = changes.isEmpty()
-                ? "Both runs have the same verdicts."
-                : Formats.count(changes.size(), "verdict") + " changed.";
+    private String html(Path beforePath, Path afterPath, Consumer<String> told) {
+        List<String> changes = new ArrayList<>();
+        TreeMap<Change.Kind, Integer> counts = new TreeMap<>();
+        for (String scenario : scenarios) {
+            Change change = Change.of(verdicts(before, scenario), verdicts(after, scenario));
+            if (change.kind() != Change.Kind.NO_FAILURE) {
+                counts.merge(change.kind(), 1, Integer::sum);
+                changes.add(Formats.visible(scenario, 60) + ": " + change.kind().text + ". " + change.sentence());
+            }
+        }
+        changes.addAll(changes());
+        StringJoiner heading = new StringJoiner("; ", "", ".")
+                .setEmptyValue(
+                        changes.isEmpty()
+                                ? "Both runs have the same verdicts."
+                                : Formats.count(changes.size(), "verdict") + " changed.");
+        counts.forEach((kind, count) -> heading.add(Formats.count(count, "scenario") + " " + kind.text));
+        String style = !counts.isEmpty() ? counts.firstKey().cssClass : changes.isEmpty() ? "" : "verdict-unknown";
+        changes.addAll(onlyInOne());
+        told.accept(heading.toString());
+        changes.forEach(change -> told.accept("  " + change));
         List<Markup> sections = scenarios.stream()
                 .map(scenario -> section(scenario, digest(before, scenario), digest(after, scenario)))
                 .toList();
@@ -80,28 +116,35 @@ public final class ComparisonPage {
                 <header class="top"><span class="brand">Minos</span> <span>comparison</span></header>
                 <main><section id="verdict" class="verdict {}" aria-labelledby="verdict-heading">
                 <h1 id="verdict-heading">{}</h1><ul class="sentences">{}</ul>
-                <p>Before: <code>{}</code><br>After: <code>{}</code></p>{}</section>{}</main>
+                <p>Before: <code>{}</code><br>After: <code>{}</code></p></section>{}</main>
                 """,
-                changes.isEmpty() ? "" : "verdict-unknown",
-                heading,
+                style,
+                heading.toString(),
                 changes.stream().map(change -> Markup.of("<li>{}</li>", change)).toList(),
                 Formats.visible(beforePath.toString(), 200),
                 Formats.visible(afterPath.toString(), 200),
-                onlyInOne(),
                 sections);
         return Page.still("Comparison – Minos", main);
     }
 
-    private static Digest digest(Map<String, Digest> digests, String scenario) {
-        return Objects.requireNonNull(digests.get(scenario), scenario);
+    private static List<RunVerdict> verdicts(Map<String, List<Digest>> digests, String scenario) {
+        return digests.getOrDefault(scenario, List.of()).stream()
+                .map(one -> one.run().judgement())
+                .toList();
     }
 
-    private Markup onlyInOne() {
+    /** The worst run stands for all replays. */
+    private static Digest digest(Map<String, List<Digest>> digests, String scenario) {
+        return Collections.max(
+                digests.getOrDefault(scenario, List.of()),
+                Comparator.comparing(one -> one.run().judgement().conclusion()));
+    }
+
+    private List<String> onlyInOne() {
         List<String> alone = new ArrayList<>();
         before.keySet().stream().filter(s -> !after.containsKey(s)).forEach(s -> alone.add(s + " (only before)"));
         after.keySet().stream().filter(s -> !before.containsKey(s)).forEach(s -> alone.add(s + " (only after)"));
-        return Markup.when(
-                !alone.isEmpty(), Markup.of("<p>Not compared: {}.</p>", Formats.visible(Formats.list(alone), 400)));
+        return alone.isEmpty() ? alone : List.of("Not compared: " + Formats.visible(Formats.list(alone), 400) + ".");
     }
 
     private List<String> changes() {

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -79,6 +80,16 @@ public final class ReportPage {
                 .filter(mode -> !WhySection.status(run, mode).isTolerated())
                 .map(new WhySection(run)::simplest)
                 .toList();
+    }
+
+    /** What the page says about the cause of the first counterexample that made this run fail, if anything. */
+    public static Optional<String> cause(Path runDirectory) throws IOException {
+        Run run = Run.read(runDirectory, Run.Source.STORED);
+        return run.verdicts().stream()
+                .filter(mode -> !mode.met())
+                .map(new WhySection(run)::cause)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private static Path write(Path runOrSuiteDirectory, Run.Source source) throws IOException {

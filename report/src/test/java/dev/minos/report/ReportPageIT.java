@@ -302,7 +302,9 @@ class ReportPageIT {
         browser.complaints();
         browser.open(ComparisonPage.write(then, now));
         assertEquals(List.of(), browser.complaints());
-        assertEquals("2 verdicts changed.", browser.find("#verdict h1").getText());
+        assertEquals(
+                "1 scenario fixed, but not confirmed.",
+                browser.find("#verdict h1").getText());
         assertTrue(browser.find("#verdict li")
                 .getText()
                 .contains("the verdict of default changed from “stale reads” to “linearizable”"));

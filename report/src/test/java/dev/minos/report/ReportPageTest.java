@@ -29,6 +29,16 @@ class ReportPageTest {
     }
 
     @Test
+    void theTerminalGetsThePagesSentenceAboutTheCause() throws IOException {
+        Path run = Fixtures.forbidden(directory.resolve("failed"));
+        String cause = ReportPage.cause(run).orElseThrow().replaceFirst("^#\\d+: ", "");
+        assertTrue(cause.startsWith("The read was served by"), cause);
+        assertTrue(Files.readString(ReportPage.write(run)).contains(cause), cause);
+        assertTrue(ReportPage.cause(Fixtures.violated(directory.resolve("expected")))
+                .isEmpty());
+    }
+
+    @Test
     void aRunAsExpectedSaysSoFirst() throws IOException {
         String page = page(Fixtures.ok(directory));
         assertTrue(page.contains("<title>As expected: healthy – Minos</title>"));

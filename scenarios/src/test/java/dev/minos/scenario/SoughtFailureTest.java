@@ -76,9 +76,14 @@ final class SoughtFailureTest {
     }
 
     @Test
-    void onlyRegistersAreJudgedWhileTheyAreSearched() {
+    void aStopIsNarrowedToTheSoughtModeButNeverAdded() {
         SoughtFailure sought = new SoughtFailure(Set.of("consistent"));
-        assertEquals(Set.of("consistent"), sought.sought().only(SCENARIO).stopAt());
+        assertEquals(
+                Set.of("consistent"),
+                sought.sought().only(SCENARIO.withStopAtViolation()).stopAt());
+        Catalogue.scenarios().stream()
+                .filter(one -> one.stopAt().isEmpty())
+                .forEach(one -> assertEquals(Set.of(), sought.sought().only(one).stopAt(), one.name()));
         Scenario lock = Catalogue.scenarios().stream()
                 .filter(scenario -> scenario.workload().kind().word().equals("lock"))
                 .findFirst()

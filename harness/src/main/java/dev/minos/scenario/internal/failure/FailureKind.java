@@ -104,7 +104,7 @@ public record FailureKind(
 
     /** Lost writes come first, because they also show as stale reads. */
     private static List<FailureKind> forbidden(RunDirectory run, RunVerdict verdict) throws IOException {
-        if (verdict.conclusion() != Conclusion.VIOLATED || verdict.cause() == Cause.VIOLATION_NOT_SHOWN) {
+        if (!verdict.isStoreFailure()) {
             return List.of();
         }
         List<FailureKind> kinds = new ArrayList<>();

@@ -68,6 +68,11 @@ public record RunVerdict(
         return cause == Cause.INCONCLUSIVE && has(Clause.Kind.OVERLOADED);
     }
 
+    /** Whether the store failed the run. An expected violation that is missing is not the store's failure. */
+    public boolean isStoreFailure() {
+        return conclusion == Conclusion.VIOLATED && cause != Cause.VIOLATION_NOT_SHOWN;
+    }
+
     public long lostWrites() {
         return recorded.lostWrites().count();
     }

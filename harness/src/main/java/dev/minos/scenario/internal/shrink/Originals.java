@@ -2,12 +2,15 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Condition;
+import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -64,7 +67,14 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
         forms.add(alone.readable());
         forms.add(after(earlier, alone).readable());
         int suspects = (int) starts.stream().filter(onset::isUpToWrite).count();
-        return new Originals(recorded.scenario(), recorded.seed(), List.copyOf(forms), suspects, onset.nearest());
+        // A stop at the first violation would skip the later faults and final reads that a complete run failed in.
+        OnlineResult.Stop stop =
+                new RecordedRun(run.path()).verdict().recorded().online().stop();
+        Scenario scenario =
+                stop != null && stop.nanos() <= RunInfo.read(run.path()).endedNanos()
+                        ? recorded.scenario()
+                        : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
+        return new Originals(scenario, recorded.seed(), List.copyOf(forms), suspects, onset.nearest());
     }
 
     private static Candidate faults(Scenario scenario) {

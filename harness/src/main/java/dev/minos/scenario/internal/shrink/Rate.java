@@ -20,6 +20,24 @@ public record Rate(int failed, int otherwise, int replays) {
                 + (otherwise == 0 ? "" : " (" + otherwise + " failed in another way)");
     }
 
+    /**
+     * So many replays pass by luck in at most 5 % of all attempts. One run gives no rate, so one in three is assumed. If
+     * all failed, the next is assumed to pass. Requires a failure.
+     */
+    public int passesNeeded() {
+        double chance = replays == 1 ? 1 / 3.0 : (double) failed / Math.max(replays, failed + 1);
+        return (int) Math.ceil(Math.log(0.05) / Math.log(1 - chance));
+    }
+
+    /** How many passes confirm a fix, as a sentence. */
+    public String advice() {
+        return (replays == 1
+                        ? "One pass proves little: if the failure recurs in 1 of 3"
+                        : "At a failure rate of " + failed + " in " + replays)
+                + " runs, a fix needs " + passesNeeded()
+                + (passesNeeded() == 1 ? " passing replay." : " passing replays.");
+    }
+
     int missed() {
         return replays - failed;
     }

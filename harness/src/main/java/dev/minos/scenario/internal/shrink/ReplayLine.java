@@ -46,8 +46,21 @@ public final class ReplayLine {
         } else if (RunInfo.read(run.path()).isInNamespaces()) {
             words.addAll(List.of("--network", "namespace"));
         }
-        String environment = classPath == null || classPath.isEmpty() ? "" : CLASS_PATH + "=" + quoted(classPath) + " ";
-        return environment + words.stream().map(ReplayLine::quoted).collect(Collectors.joining(" "));
+        return environment(classPath) + words.stream().map(ReplayLine::quoted).collect(Collectors.joining(" "));
+    }
+
+    /** Any command that takes a run, such as {@code minos shrink RUN}. */
+    public static String command(String name, Path run) {
+        return environment(System.getenv(CLASS_PATH)) + "minos " + name + " " + word(run);
+    }
+
+    /** The path as one argument in a shell. */
+    public static String word(Path file) {
+        return quoted(path(file));
+    }
+
+    private static String environment(@Nullable String classPath) {
+        return classPath == null || classPath.isEmpty() ? "" : CLASS_PATH + "=" + quoted(classPath) + " ";
     }
 
     /** The command would take a leading dash for an option, and a leading at sign for a file of arguments. */

@@ -37,7 +37,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
 
     /**
      * The scenario that shows only this failure, and so passes once the bug is fixed: it requires no other violation and
-     * no log lines. It stops at the violation, if the workload can be checked while it runs.
+     * no log lines. If the scenario stops at violations, it stops only at this one.
      */
     public Scenario only(Scenario scenario) {
         Map<String, Expectation> relaxed = new LinkedHashMap<>(scenario.expectations());
@@ -48,7 +48,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
         return ScenarioBuilder.of(scenario, draft -> {
             draft.expectations = relaxed;
             draft.evidence = List.of();
-            if (!modes.isEmpty() && scenario.workload().kind().isOfRegisters()) {
+            if (!modes.isEmpty() && !scenario.stopAt().isEmpty()) {
                 draft.stopAt = reads;
             } else if (modes.isEmpty() && isWrongData && scenario.generated()) {
                 // An episode that stops at a violation is not read back, so it would not show its lost writes.

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,18 @@ final class OnsetTest {
     void evidenceWithoutAReadDatesNothing() throws IOException {
         fault("pause n1", 5);
         assertEquals(List.of("5s +1s pause n1"), lines(read(1, 2, 0, "5s +1s pause n1")));
+    }
+
+    @Test
+    void aRunThatWasNotStoppedIsReplayedToItsFinalReads() throws IOException {
+        fault("pause n1", 1);
+        read(3, 4, 2, "1s +1s pause n1");
+        FailureKind kind = FailureKind.shownBy(run).get(0);
+        for (String line : List.of("", "stop-at-violation: true\n")) {
+            Files.writeString(run.resolve("scenario.yaml"), line, StandardOpenOption.APPEND);
+            Originals originals = Originals.of(new RunDirectory(run), kind, false, List.of());
+            assertEquals(Set.of(), Sought.of(kind).only(originals.scenario()).stopAt());
+        }
     }
 
     private static List<String> lines(Originals originals) {

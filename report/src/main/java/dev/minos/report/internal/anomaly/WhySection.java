@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -95,6 +96,22 @@ public final class WhySection {
                                         (Violation one) -> one.operations().isEmpty())
                                 .thenComparingInt(one -> one.operations().size()))
                         .orElseThrow());
+    }
+
+    /** The faults and leaders around the first counterexample of a mode, after the number of its offending operation. */
+    public Optional<String> cause(ModeResult mode) {
+        FaultContext context = new FaultContext(run.faults(), run.tracks());
+        return drawn(mode).stream().findFirst().flatMap(first -> {
+            List<Operation> its = first.operations().stream()
+                    .map(operations::get)
+                    .filter(Objects::nonNull)
+                    .sorted(Comparator.comparingInt(Operation::invoked))
+                    .toList();
+            return context.culprit(its, first)
+                    .flatMap(op -> Optional.of(context.of(op, its, first))
+                            .filter(text -> !text.isEmpty())
+                            .map(text -> "#" + op.index() + ": " + Formats.visible(text, 900)));
+        });
     }
 
     /** Lost writes fail a mode that allows anything, but do not make its stale reads unexpected. */

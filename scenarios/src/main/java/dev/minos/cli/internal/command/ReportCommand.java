@@ -67,7 +67,9 @@ final class ReportCommand extends Subcommand {
         if (after != null) {
             check(after);
         }
-        Path page = after == null ? ReportPage.recheckAndWrite(run) : ComparisonPage.write(run, after);
+        Path page = after == null
+                ? ReportPage.recheckAndWrite(run)
+                : ComparisonPage.write(run, after, spec.commandLine().getErr()::println);
         spec.commandLine().getOut().println(page);
         return ExitCode.AS_EXPECTED;
     }

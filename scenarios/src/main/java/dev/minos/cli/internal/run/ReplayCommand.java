@@ -8,13 +8,19 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.shrink.Rate;
+import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +43,12 @@ public final class ReplayCommand extends Subcommand {
             description = "Number of replays. Default: ${DEFAULT-VALUE}.")
     private int times;
 
+    @Option(
+            names = "--before",
+            paramLabel = "DIR",
+            description = "Replays from before a fix, for the comparison that is offered at the end. Default: RUN.")
+    private @Nullable Path before;
+
     @Mixin
     private OutOption out = new OutOption();
 
@@ -56,10 +68,42 @@ public final class ReplayCommand extends Subcommand {
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
             return Relaunch.call(spec);
         }
+        // Either may be runs/latest, which is about to move.
+        Path original = pinned(run);
+        Path baseline = before == null ? original : pinned(before);
         Running.Style style = Running.Style.plain(Links.of(replay));
         List<RunResult> results =
                 new Running(spec, place, replay.seed(), out.path(), style).perform(replay.times(times));
         replay.compared(results).forEach(spec.commandLine().getOut()::println);
+        if (before != null || replay.outcome().equals(Conclusion.VIOLATED.text())) {
+            conclude(original, baseline, results);
+        }
         return Running.exitCode(results);
+    }
+
+    private static Path pinned(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve("suite.json")) && !Replay.isRun(directory)) {
+            throw new UsageException("There is no run " + directory + ".");
+        }
+        Path real = directory.toRealPath();
+        return real.equals(directory.toAbsolutePath()) ? directory : real;
+    }
+
+    private void conclude(Path original, Path baseline, List<RunResult> results) {
+        PrintWriter terminal = spec.commandLine().getOut();
+        Path first = results.get(0).directory();
+        if (!Replay.isRun(first)) {
+            return;
+        }
+        Path replays = Objects.requireNonNull(first.getParent());
+        Rate rate = new Rate(NextSteps.failed(results).size(), 0, results.size());
+        if (rate.failed() > 0) {
+            terminal.println(rate.advice() + " After the fix, run:");
+            terminal.println("confirm  " + new NextSteps(terminal, out.path()).command("replay", original) + " --times "
+                    + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays));
+        } else {
+            terminal.println("A replay can pass by luck. The comparison says whether enough have passed:");
+            terminal.println("compare  " + ReplayLine.command("report", baseline) + " " + ReplayLine.word(replays));
+        }
     }
 }

@@ -17,6 +17,7 @@ import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.Swarm;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.testbed.internal.Clusters;
@@ -181,7 +182,14 @@ final class Running {
             terminal.println();
         }
         Path page = page(suite, directory);
-        terminal.println("recheck  minos check " + directory.path());
+        terminal.println("recheck  " + ReplayLine.command("check", directory.path()));
+        if (!spec.name().equals("replay")) {
+            NextSteps next = new NextSteps(terminal, out);
+            for (Path run :
+                    NextSteps.failed(results).stream().limit(NextSteps.MAX_RUNS).toList()) {
+                next.afterFailure(run, page == null ? "" : ReportPage.cause(run).orElse(""));
+            }
+        }
         terminal.flush();
         if (style.json()) {
             PrintWriter machine = spec.commandLine().getOut();

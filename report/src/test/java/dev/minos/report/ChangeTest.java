@@ -1,0 +1,86 @@
+package dev.minos.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.report.internal.overview.Change;
+import dev.minos.report.internal.overview.Change.Kind;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunVerdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChangeTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void everyMixOfRunsIsAFixOnlyIfLuckIsUnlikely() throws IOException {
+        RunVerdict bad = new RecordedRun(Fixtures.forbidden(directory.resolve("bad"))).stored();
+        RunVerdict good = new RecordedRun(Fixtures.repaired(directory.resolve("good"))).stored();
+        RunVerdict unknown = new RecordedRun(Fixtures.unknown(directory.resolve("unknown"))).stored();
+        List<List<RunVerdict>> mixes = new ArrayList<>();
+        for (int i = 1; i < 4 * 2 * 10; i++) {
+            List<RunVerdict> mix = new ArrayList<>(Collections.nCopies(i / 8, good));
+            mix.addAll(Collections.nCopies(i % 4, bad));
+            mix.addAll(Collections.nCopies(i / 4 % 2, unknown));
+            mixes.add(mix);
+        }
+        for (List<RunVerdict> before : mixes) {
+            for (List<RunVerdict> after : mixes) {
+                Kind kind = Change.of(before, after).kind();
+                boolean isGone = before.contains(bad) && !after.contains(bad) && after.contains(good);
+                double rate =
+                        before.size() == 1 ? 1 / 3.0 : Collections.frequency(before, bad) / (double) before.size();
+                double luck =
+                        Math.pow(rate == 1 ? 1.0 / (before.size() + 1) : 1 - rate, Collections.frequency(after, good));
+                assertEquals(isGone && luck <= 0.05, kind == Kind.FIXED);
+                assertEquals(isGone && luck > 0.05, kind == Kind.UNCONFIRMED);
+                assertEquals(after.contains(bad), kind.cssClass.equals("verdict-violated"));
+                assertEquals(
+                        after.contains(bad) && before.contains(good) && !before.contains(bad), kind == Kind.REGRESSED);
+            }
+        }
+    }
+
+    @Test
+    void allowingTheViolationIsNoFix() throws IOException {
+        RunFixture lenient = new RunFixture(directory.resolve("now"), "paused-leader").verdict("expected", "");
+        lenient.mode("default", "violated", "any", true);
+        assertTrue(page(Fixtures.forbidden(directory.resolve("then")), lenient.write())
+                .contains("1 scenario undecided."));
+    }
+
+    @Test
+    void theReplaysOfARunCountTogether() throws IOException {
+        Path run = Fixtures.forbidden(directory.resolve("run"));
+        Path replays = directory.resolve("replays");
+        Path passed = asReplay(Fixtures.repaired(replays.resolve("a")), "-1");
+        assertTrue(page(run, replays).contains("8 passing replays"));
+        assertTrue(page(replays, run).contains("1 scenario regressed."));
+        Path failed = asReplay(Fixtures.forbidden(replays.resolve("b")), "-2");
+        assertTrue(page(run, replays).contains("failing. Failed runs: 1 of 1 before, 1 of 2 after."));
+        assertTrue(page(replays, passed).contains("5 passing replays"));
+        assertTrue(page(failed, asReplay(Fixtures.repaired(directory.resolve("again")), "-2-1"))
+                .contains("1 scenario fixed, but"));
+    }
+
+    private static String page(Path before, Path after) throws IOException {
+        return Files.readString(ComparisonPage.write(before, after));
+    }
+
+    private static Path asReplay(Path run, String suffix) throws IOException {
+        Path file = run.resolve("run.json");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("\"paused-leader\"", "\"paused-leader" + suffix + "\",\"suite\":\"replay\""));
+        return run;
+    }
+}
