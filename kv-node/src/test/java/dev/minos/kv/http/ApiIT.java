@@ -24,7 +24,7 @@ final class ApiIT {
     static Path directory;
 
     static TestCluster cluster;
-    static String leader;
+    static String leader = "";
 
     @BeforeAll
     static void start() throws Exception {

@@ -147,7 +147,7 @@ final class Episodes {
         this.turns = new Turns(
                 generator,
                 scheduler,
-                scope.crashRules().isAlone() ? crashPoints::equals : any -> true,
+                one -> scope.crashRules().isAlone() && one.equals(crashPoints),
                 system.capabilities().contains(Capability.SHARDED));
         earlier.coverage()
                 .met()

@@ -27,7 +27,7 @@ final class Turns {
     /** The job that has had a single node last. */
     private @Nullable ClusterUse single;
 
-    /** @param isWanted the other strategies run only where none of these can */
+    /** @param isWanted those that go first wherever they can run */
     Turns(Generator generator, Scheduler scheduler, Predicate<Strategy> isWanted, boolean isSharded) {
         this.generator = generator;
         this.scheduler = scheduler;
@@ -56,11 +56,15 @@ final class Turns {
         return generator.cluster(number, timeout, speed, wish(first, isSingle ? 1 : sizes.get(0), speed));
     }
 
-    /** Charges it for an episode. */
+    /** Charges it for an episode. One that has more to do on another cluster saves its time for that. */
     Strategy next(Stage stage, long timeout) {
-        Strategy next = first(
-                        one -> one.share(stage) > 0 && (!stage.isSpare() || one.suitsOneNode()), timeout, stage.speed())
-                .or(() -> scheduler.first(one -> one.share(stage) > 0))
+        int usual = generator.repertoire().sizes().get(0);
+        Predicate<Strategy> suits = stage.isSpare()
+                ? Strategy::suitsOneNode
+                : one -> one.share(stage) >= share(one, usual, timeout, stage.speed());
+        Predicate<Strategy> canRun = one -> one.share(stage) > 0;
+        Strategy next = first(canRun.and(suits.or(isWanted)), timeout, stage.speed())
+                .or(() -> scheduler.first(canRun))
                 .orElseThrow();
         scheduler.began(next);
         return next;

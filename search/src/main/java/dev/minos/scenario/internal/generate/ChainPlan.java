@@ -111,7 +111,10 @@ final class ChainPlan {
         boolean restarts = cluster.needs().contains(Need.DISK)
                 || quick.stream().noneMatch(ChainPlan::suits)
                 || (!cluster.needs().contains(Need.CLOCK)
-                        && !choices.leastTried("chain quick", List.of(true, false), 0.5));
+                        && !choices.leastTried(
+                                "chain quick",
+                                List.of(true, false),
+                                stage.speed().isLight() ? 1 : 0.5));
         possible = restarts ? supported : quick;
         deafening = all(Shape.TO_NODE, FaultKind.CUT);
         crashing = all(Shape.NODE, FaultKind.KILL, FaultKind.UNSYNC_DROP);

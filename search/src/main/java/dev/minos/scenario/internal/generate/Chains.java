@@ -17,7 +17,9 @@ public final class Chains implements Strategy {
     /** Without a leader, their faults have no elections to aim at. */
     @Override
     public double share(Stage stage) {
-        return !suit(stage) ? 0 : stage.repertoire().reportsLeader() ? 0.6 : 0.25;
+        return !suit(stage)
+                ? 0
+                : stage.repertoire().reportsLeader() ? (stage.speed().isLight() ? 0.9 : 0.6) : 0.25;
     }
 
     @Override

@@ -84,12 +84,13 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             // Minos' own nodes, which are the ones with failpoints, refuse a shorter interval than 10.
             String least = repertoire.options().contains("failpoints") ? "10" : "3";
             List<String> intervals = Choices.preferring(
-                    isLight ? List.of("10000", least, "20", DEFAULT) : List.of("30", DEFAULT, "10", "300"),
+                    isLight ? List.of("10000", least, DEFAULT, "20") : List.of("30", DEFAULT, "10", "300"),
                     // With the shortest, a node on a FUSE disk does little but take snapshots.
                     one -> wish.snapshots() == Snapshots.ANY
                             ? !(needs.contains(Need.DISK) && one.equals(least))
                             : isFrequent(one) && !one.equals(least));
-            String every = choices.leastTried("snapshot-every" + (isLight ? " with " + needs : ""), intervals, 0.7);
+            String every = choices.leastTried(
+                    "snapshot-every" + (isLight ? " with " + needs : ""), intervals, isLight ? 0.5 : 0.7);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
@@ -123,7 +124,7 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 .distinct()
                 .toList();
         // Restarts cost a light store many elections. Any other has so few clusters that disks must come early.
-        double equipped = speed.isLight() ? 0.35 : 1;
+        double equipped = speed.isLight() ? 0.25 : 1;
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(

@@ -38,7 +38,7 @@ public final class Outages implements Strategy {
 
     @Override
     public double share(Stage stage) {
-        return stage.crashes().isEmpty() ? 0 : !untried(stage).isEmpty() ? 0.7 : stage.elects() ? 0.12 : 0.25;
+        return stage.crashes().isEmpty() ? 0 : !untried(stage).isEmpty() ? 0.7 : stage.elects() ? 0.15 : 0.4;
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class Outages implements Strategy {
                 .toList();
         if (!delays.isEmpty() && choices.leastTried(crash.verb() + " delayed", List.of(true, false), 0.4)) {
             FaultKind delay = choices.leastTried(
-                    crash.verb() + " after", delays, crash.needs().isEmpty() ? 1 : 0.3);
+                    crash.verb() + " after", delays, crash.needs().isEmpty() || !stage.elects() ? 1 : 0.3);
             long lead = choices.between(200, 200.0 + stage.scale() / 2.0);
             steps.add(when.inject(
                     Fault.parse(delay.verb() + " " + (delay == FaultKind.SLOW ? "all>all" : target) + " "

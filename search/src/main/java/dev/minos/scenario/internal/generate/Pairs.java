@@ -74,10 +74,20 @@ public final class Pairs {
                 name -> families.stream().mapToInt(family -> need(name, family)).sum();
         List<Kind> kinds =
                 all.stream().map(Kind::of).distinct().sorted().collect(Collectors.toCollection(ArrayList::new));
-        boolean isDue = all.stream().anyMatch(name -> need.applyAsInt(name) > 0);
+        // Faults with exact timing are costly, so there one workload stands for its kind.
+        boolean isDue = draft.flow() == Flow.USUAL
+                ? all.stream().anyMatch(name -> need.applyAsInt(name) > 0)
+                : kinds.stream()
+                        .anyMatch(kind -> all.stream()
+                                .filter(name -> Kind.of(name) == kind)
+                                .allMatch(name -> need.applyAsInt(name) > 0));
         if (draft.flow().saturates()
                 || draft.flow() == Flow.TRICKLING
-                || (!isDue && !choices.leastTried("together", List.of(true, false), 0.4))) {
+                || (!isDue
+                        && !choices.leastTried(
+                                "together in " + draft.flow(),
+                                List.of(true, false),
+                                stage.speed().isLight() ? 0.7 : 0.3))) {
             kinds.retainAll(List.of(choices.leastTried(
                     "alone in " + draft.flow(), kinds, Kind::name, kind -> weight(kind, draft.flow()))));
         } else if (kinds.size() > 1
@@ -121,7 +131,7 @@ public final class Pairs {
     private static double weight(Kind kind, Flow flow) {
         return switch (kind) {
             case REGISTERS -> flow == Flow.TRICKLING ? 6 : 1;
-            case TRANSACTIONS -> flow.saturates() ? 6 : 1;
+            case TRANSACTIONS -> flow.saturates() ? 6 : flow == Flow.SPREAD ? 0.5 : 2;
             case OTHER -> 0.1;
         };
     }

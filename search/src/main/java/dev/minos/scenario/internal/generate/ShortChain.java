@@ -50,16 +50,20 @@ enum ShortChain {
                     .add(c.hit("it", ISOLATE), instead(c.delays(3, 4)), c.patience)
                     .add(c.hit("all>it", CUT), with(0).on(NEW_LEADER, 0, c.patience), c.patience)
                     .add(c.hit("it", ISOLATE), instead(c.elections(0.9, 1.9)), c.elections(2, 3))),
-    /** The voter and the old leader restart together, and elect another leader while the new one is cut off. */
+    /**
+     * The old leader and the voter restart while the new leader is cut off. The one that knows less returns first, so that
+     * it is the one to stand for election.
+     */
     RESTARTED_VOTER(
-            10,
+            24,
             Set.of(Aid.SLOW_LINKS, Aid.LONG_LOGS),
-            c -> c.first(c.hit("it", ISOLATE, PAUSE), c.patience)
+            c -> c.first(c.hit("it", ISOLATE, PAUSE, PAUSE), c.patience)
                     .add(
                             c.hit("it", ISOLATE),
                             instead(0).on(NEW_LEADER, 0, c.patience),
                             c.elections(3, 4) + c.times.restart)
-                    .add(c.hit("others", KILL, UNSYNC_DROP), with(0), 1)),
+                    .add(c.hit("other-1", KILL), with(0), 1)
+                    .add(c.hit("other-2", KILL, KILL, UNSYNC_DROP), with(0), c.elections(0.4, 0.9))),
     /** The new leader depends on the old one, and is cut off while it repairs that log. */
     INTERRUPTED_REPAIR(
             2,

@@ -66,11 +66,10 @@ public final class SingleFaults implements Strategy {
 
     @Override
     public double share(Stage stage) {
-        // While a kind is untried, the time is saved for a cluster that can have it.
-        boolean waits = untried(stage.repertoire().faults(), Set.of()).findAny().isPresent();
+
         return hasUntried(stage)
                 ? (stage.speed().isLight() ? 0.45 : 0.25)
-                : waits || lacking(stage, stage.anytimeFaults()).isEmpty() ? 0 : 0.2;
+                : lacking(stage, stage.anytimeFaults()).isEmpty() ? 0 : 0.2;
     }
 
     boolean hasUntried(Stage stage) {
