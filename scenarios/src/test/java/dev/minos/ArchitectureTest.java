@@ -62,6 +62,8 @@ final class ArchitectureTest {
     private static final Set<String> SEAMS = Set.of(
             // The one way to run a command or a thread, and the directories and services of nodes.
             "fault.internal.support",
+            // Counterexamples have the same words wherever they are shown.
+            "checker.internal.text.Phrases",
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
             // Nodes in containers, whose links are filtered as those of hosts are.

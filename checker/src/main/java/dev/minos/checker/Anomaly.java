@@ -85,10 +85,14 @@ public record Anomaly(String name, String description, List<Evidence> evidence) 
         return of(nameOf(example.kind()), example);
     }
 
-    /** A counterexample under a name of the caller's choice. Each of its operations is one piece of evidence. */
+    /** A counterexample under a name of the caller's choice. Each operation is one piece of evidence; the folded ones share one. */
     public static Anomaly of(String name, Counterexample example) {
         List<Evidence> evidence = new ArrayList<>();
-        for (Operation operation : example.operations()) {
+        List<Integer> folded = example.folded();
+        if (!folded.isEmpty()) {
+            evidence.add(new Evidence(Phrases.folded(folded.size()), folded));
+        }
+        for (Operation operation : example.shown()) {
             String role = example.roles().get(operation.index());
             String subject = operation.f() + (operation.key() == null ? "" : " of " + Phrases.key(operation.key()))
                     + " by process " + operation.process();

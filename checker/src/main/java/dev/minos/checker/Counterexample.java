@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,9 @@ public record Counterexample(
         /** The evidence of any other kind of violation. */
         EVIDENCE("evidence"),
         /** Any other operation. */
-        CONTEXT("context");
+        CONTEXT("context"),
+        /** An operation of a long proof that only leads up to the state in which the others conflict. */
+        SETUP("setup");
 
         private final String label;
 
@@ -105,7 +108,19 @@ public record Counterexample(
         if (evidence != null && index == evidence.index()) {
             return stale ? Role.NEWER_STATE : Role.EVIDENCE;
         }
-        return Role.CONTEXT;
+        return Phrases.SETUP.equals(roles.get(index)) ? Role.SETUP : Role.CONTEXT;
+    }
+
+    /** The operations to show to a reader: all but the {@link #folded} ones. */
+    public List<Operation> shown() {
+        return operations.stream()
+                .filter(op -> roleOf(op.index()) != Role.SETUP)
+                .toList();
+    }
+
+    /** The {@link Operation#index} of each operation with the role {@link Role#SETUP}, ascending. */
+    public List<Integer> folded() {
+        return indexes().stream().filter(index -> roleOf(index) == Role.SETUP).toList();
     }
 
     /** The {@link Operation#index} of each operation, ascending. */

@@ -183,8 +183,8 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.STALE_READ, found.kind());
         assertEquals(
-                "The read of key x by process 2 returned \"a\" although \"b\" had been written before it began,"
-                        + " and \"a\", written once only, had been seen by process 2 before that began",
+                "The read of key x by process 2 returned \"a\" although \"b\" had been written before it began;"
+                        + " \"a\", written once only, had been seen by process 2 before that began",
                 found.sentence());
         assertEquals(List.of(0, 1, 3, 5), found.indexes());
     }
@@ -205,8 +205,8 @@ final class LinearizabilityTest {
         Counterexample found = counterexample();
         assertEquals(Counterexample.Kind.ORDER_CONFLICT, found.kind());
         assertEquals(
-                "The read of key x by process 4 returned \"a\" although \"b\" had been seen by process 4 before it began,"
-                        + " and the read of key x by process 3 returned \"b\" although \"a\" had been seen by process 3"
+                "The read of key x by process 4 returned \"a\" although \"b\" had been seen by process 4 before it began;"
+                        + " the read of key x by process 3 returned \"b\" although \"a\" had been seen by process 3"
                         + " before that began; each value was written once only, so neither can have come first",
                 found.sentence());
     }

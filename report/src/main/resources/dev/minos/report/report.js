@@ -628,6 +628,17 @@
 
   // ---- the operations in the pictures of violations ----
 
+  // A picture that is wider than the screen starts at its offending operation. It has no size until its section is open.
+  const pictures = new ResizeObserver(entries => {
+    for (const { target } of entries.filter(entry => entry.contentRect.width > 0)) {
+      const frame = target.getBoundingClientRect();
+      const culprit = target.querySelector(".culprit").getBoundingClientRect();
+      target.scrollLeft += Math.max(0, Math.min(culprit.right - frame.right + 8, culprit.left - frame.left - 8));
+      pictures.unobserve(target);
+    }
+  });
+  document.querySelectorAll(".picture .op.culprit").forEach(culprit => pictures.observe(culprit.closest(".picture")));
+
   document.querySelectorAll(".why-figure").forEach(figure => {
     const run = figure.closest("[data-run]")?.dataset.run ?? figure.closest("article.run")?.id;
     if (!all[run]) return;

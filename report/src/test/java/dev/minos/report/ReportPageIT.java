@@ -133,6 +133,8 @@ class ReportPageIT {
         open(Fixtures.violated(directory.resolve("run")));
         assertEquals(true, browser.run("return document.documentElement.scrollWidth <= innerWidth"));
         assertChartsHavePoints(5);
+        browser.await("(box => box.left >= 0 && box.right <= innerWidth)"
+                + "(document.querySelector('.op.culprit .op-label').getBoundingClientRect())");
         browser.picture("report-phone");
 
         open(Fixtures.suite(directory.resolve("suite")));

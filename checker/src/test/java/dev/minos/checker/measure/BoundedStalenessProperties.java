@@ -74,7 +74,7 @@ class BoundedStalenessProperties {
                 .anomalies()
                 .get(0)
                 .description();
-        assertTrue(sentence.endsWith("(read #3 began 50 ns after #1 had completed)"), sentence);
+        assertTrue(sentence.endsWith("\"b\" had been written 50 ns before it began"), sentence);
     }
 
     @Example

@@ -1,9 +1,11 @@
 package dev.minos.scenario.promise;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Counterexample;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -16,6 +18,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +61,49 @@ public final class SetPromise {
         if (presence.sightings() == 0) {
             return Findings.nothing("no read in this mode succeeded");
         }
-        presence.judge(findings);
+        presence.judge(findings, SetPromise::reworded);
         Verdict elements = findings.verdict();
         return elements instanceof Verdict.Linearizable
                 ? together(NeedlessChanges.removeFrom(history), elements, options)
                 : elements;
+    }
+
+    /** The counterexample of an element's register, with the key, the element and the operations of its set. */
+    private static Counterexample reworded(Counterexample found) {
+        Operation culprit = found.culprit();
+        String name = String.valueOf(found.key()).substring((culprit.key() + "/").length());
+        String element = Phrases.value(found.operations().stream()
+                .flatMap(op -> named(op, name))
+                .findFirst()
+                .orElse(name));
+        Function<Operation, String> fact = op -> (op.f().equals(Operation.READ)
+                        ? named(op, name).findAny().isPresent() ? "contains " : "lacks "
+                        : op.f() + "s ")
+                + element;
+        Map<Integer, String> roles = new HashMap<>(found.roles());
+        found.shown().forEach(op -> roles.put(op.index(), fact.apply(op)));
+        Operation proof = found.evidence();
+        String reason = switch (found.kind()) {
+            case VALUE_FROM_NOWHERE -> ", which was never added";
+            case READ_FROM_THE_FUTURE -> ", whose add began only after the read had completed";
+            default ->
+                proof == null || found.kind() == Counterexample.Kind.ORDER_CONFLICT
+                        ? "; no order of these operations explains all their results"
+                        : " although the " + proof.f() + " by process " + proof.process() + ", which "
+                                + fact.apply(proof) + ", had completed before it began";
+        };
+        String sentence = Phrases.capitalized(Phrases.operation(culprit)) + " " + fact.apply(culprit) + reason;
+        return new Counterexample(
+                culprit.key(), found.operations(), roles, found.kind(), sentence, culprit, proof, found.gapNanos());
+    }
+
+    /** The element with that text, if the operation changes or returns it. */
+    private static Stream<Object> named(Operation operation, String name) {
+        Stream<?> all = operation.result() instanceof Collection<?> read
+                ? read.stream()
+                : Stream.ofNullable(operation.argument());
+        return all.filter(element -> element != null && name.equals(element.toString()))
+                .map(Object.class::cast);
     }
 
     /** An element of one set is another than the same element of another set. */

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Counterexample;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class SetPromiseTest {
@@ -77,6 +79,20 @@ final class SetPromiseTest {
         in(history).ok(4, List.of("b"));
         history.ok(1).ok(2);
         assertEquals("violated", word(history), "each element by itself can be explained, both together cannot");
+    }
+
+    @Test
+    void aViolationQuotesTheSetAndItsElement() {
+        HistoryBuilder history = added("a", "b");
+        read(history, 2, List.of("a"));
+        Verdict verdict = SetPromise.judge(history.snapshot(), "consistent", CheckOptions.defaults());
+        Counterexample found = assertInstanceOf(Verdict.Violated.class, verdict).counterexample();
+        assertEquals("s0", found.key());
+        assertEquals(
+                "The consistent read of key s0 by process 2 lacks \"b\" although the add by process 1,"
+                        + " which adds \"b\", had completed before it began",
+                found.sentence());
+        assertEquals(Map.of(2, "adds \"b\"", 4, "lacks \"b\""), found.roles());
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.minos.checker.internal.search.GuidedSearch;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.internal.zones.Zones;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -253,6 +254,13 @@ public record KeyDecider(KeyHistory history, SearchBudget budget) {
         return firstOf(
                 () -> FrontierSearch.beam(part, BEAMS[0][0], BEAMS[0][1], budget.withSteps(Long.MAX_VALUE)),
                 () -> FrontierSearch.decide(part, CONFIGURATIONS, budget.withSteps(STEPS * 50)));
+    }
+
+    /** Decides parts of a counterexample for its explanation, with little effort, also when the deadline has passed. */
+    Function<KeyHistory, Finding> ofProof() {
+        SearchBudget little = budget.atLeast(RECHECK_NANOS, Long.MAX_VALUE);
+        return part -> firstOf(() ->
+                new KeyDecider(part, little).decide(Engine.AUTO, Effort.LITTLE).finding());
     }
 
     /** What a simpler engine says of a minimised history that was called violated. */

@@ -16,6 +16,7 @@ import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.dispatch.KeyDecider.Recheck;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.explain.HeldValue;
+import dev.minos.checker.internal.explain.OtherKeys;
 import dev.minos.checker.internal.explain.ReadAge;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
@@ -38,10 +39,12 @@ public final class RegisterCheck implements PartCheck.Decider {
     private final KeyHistories normalForms;
     private final InitialValues initialValues;
     private final long boundNanos;
+    private final OtherKeys otherKeys;
 
     private RegisterCheck(History history, Partition partition, CheckOptions options, long boundNanos) {
         this.boundNanos = boundNanos;
         this.history = history;
+        this.otherKeys = new OtherKeys(history);
         this.partition = partition;
         this.engine = options.engine();
         this.normalForms = new KeyHistories(history, partition, options.failedCas(), options.model());
@@ -91,7 +94,8 @@ public final class RegisterCheck implements PartCheck.Decider {
                 normalForm,
                 new Decided(finding, "zones"),
                 clock,
-                new Explanation(new HeldValue(history, alone, null), operations(part), alone, false).counterexample());
+                new Explanation(new HeldValue(history, alone, null), operations(part), alone, false, otherKeys)
+                        .counterexample(same -> finding));
     }
 
     private KeyResult violated(int part, KeyHistory normalForm, KeyDecider decider, Decided decided, Stopwatch clock) {
@@ -108,8 +112,9 @@ public final class RegisterCheck implements PartCheck.Decider {
                         new HeldValue(history, normalForm, initialValues.of(PartCheck.key(history, partition, part))),
                         operations(part),
                         minimal,
-                        smallest.isUnfinished())
-                .counterexample();
+                        smallest.isUnfinished(),
+                        otherKeys)
+                .counterexample(decider.ofProof());
         if (boundNanos != NO_BOUND) {
             counterexample = ReadAge.addedTo(counterexample, boundNanos);
         }

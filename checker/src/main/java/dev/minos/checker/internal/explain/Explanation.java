@@ -6,12 +6,14 @@ import static dev.minos.checker.KeyHistory.KEEP;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Counterexample.Kind;
+import dev.minos.checker.Finding;
 import dev.minos.checker.KeyHistory;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Says of a minimal violated history, in a sentence, what is impossible in it and what forces that. */
@@ -31,12 +33,14 @@ public final class Explanation {
     private final KeyHistory h;
     private final ViolatedPart part;
     private final OrderExplanation order;
+    private final OtherKeys otherKeys;
 
     /**
      * {@code minimal} is a part of {@code held.whole()}: its operations have the same sources. {@code unfinished}: time
      * ended before it was minimal.
      */
-    public Explanation(HeldValue held, int[] ofKey, KeyHistory minimal, boolean unfinished) {
+    public Explanation(HeldValue held, int[] ofKey, KeyHistory minimal, boolean unfinished, OtherKeys otherKeys) {
+        this.otherKeys = otherKeys;
         this.history = held.history();
         this.whole = held.whole();
         this.ofKey = ofKey;
@@ -45,14 +49,19 @@ public final class Explanation {
         this.order = new OrderExplanation(part);
     }
 
-    public Counterexample counterexample() {
+    /** {@code decider} decides parts of the proof, and may answer UNKNOWN. */
+    public Counterexample counterexample(Function<KeyHistory, Finding> decider) {
+        ChainExplanation chain = new ChainExplanation(part, whole, decider);
+        boolean isLong = h.size > ViolatedPart.ROWS;
         Counterexample found = unwritten();
+        found = found == null && isLong ? chain.replaced() : found;
         if (found == null && h.size > COMPARED) {
             return order.other();
         }
         found = found != null ? found : doubleSwap();
         found = found != null ? found : refusal();
         found = found != null ? found : order.stale();
+        found = found != null || isLong ? found : chain.replaced();
         found = found != null ? found : order.contradiction();
         found = found != null ? found : order.whileThere();
         return found != null ? found : order.other();
@@ -109,16 +118,20 @@ public final class Explanation {
             return part.build(Kind.VALUE_FROM_NOWHERE, said, op, null);
         }
         part.roles.put(part.operations.get(op).index(), "saw a value that was never written");
-        String sentence =
-                part.what(op) + " although nobody had ever written " + part.value(h.guarded[op]) + part.held(op);
+        String sentence = part.what(op) + " although nobody had ever written " + part.value(h.guarded[op])
+                + otherKeys.clause(part.root(op), seenBy(part.root(op))) + part.held(op);
         return part.build(Kind.VALUE_FROM_NOWHERE, sentence, op, null);
+    }
+
+    private int seenBy(int observer) {
+        return history.outcome(observer) == Outcome.FAIL
+                ? history.actual(observer)
+                : history.expected(observer) != History.NONE ? history.expected(observer) : history.result(observer);
     }
 
     /** The operations on the same key that were to set what {@code observer} saw, but failed. */
     private int[] failedWriters(int observer) {
-        int value = history.outcome(observer) == Outcome.FAIL
-                ? history.actual(observer)
-                : history.expected(observer) != History.NONE ? history.expected(observer) : history.result(observer);
+        int value = seenBy(observer);
         return Arrays.stream(ofKey)
                 .filter(op -> history.outcome(op) == Outcome.FAIL
                         && !history.f(op).equals(Operation.READ)
@@ -172,13 +185,7 @@ public final class Explanation {
     private @Nullable Counterexample refusal() {
         for (int op = 0; op < h.size; op++) {
             if (h.guard[op] == DIFFERS && h.required(op)) {
-                part.roles.put(part.operations.get(op).index(), "was refused");
-                return part.build(
-                        Kind.WRONG_REFUSAL,
-                        part.who(op) + " was refused because the value was not " + part.value(h.guarded[op])
-                                + ", but the other operations leave no moment at which it was anything else",
-                        op,
-                        null);
+                return part.refusal(op);
             }
         }
         return null;

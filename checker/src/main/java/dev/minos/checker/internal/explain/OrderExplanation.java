@@ -37,7 +37,7 @@ final class OrderExplanation {
                 newer = proof;
             }
         }
-        return culprit < 0 ? null : stale(culprit, newer);
+        return culprit < 0 ? null : stale(culprit, newer, before(culprit, newer));
     }
 
     /**
@@ -90,7 +90,8 @@ final class OrderExplanation {
         return single ? part.setter(value) : -1;
     }
 
-    private Counterexample stale(int culprit, int newer) {
+    /** The culprit saw a state older than the one that {@code newer} shows; {@code reason} ends the sentence. */
+    Counterexample stale(int culprit, int newer, String reason) {
         boolean written = h.effect[newer] != KEEP;
         int state = written ? h.effect[newer] : h.guarded[newer];
         boolean nothing = h.guarded[culprit] == ABSENT;
@@ -109,8 +110,8 @@ final class OrderExplanation {
                 part.operations.get(newer).index(),
                 written ? "the newer state, acknowledged" : "proves the newer state");
         return part.build(
-                kind,
-                part.what(culprit) + " although " + happened + " " + when + before(culprit, newer),
+                h.readOnly(culprit) ? kind : Kind.OTHER,
+                part.what(culprit) + " although " + happened + " " + when + reason,
                 culprit,
                 part.operations.get(newer));
     }
@@ -129,7 +130,7 @@ final class OrderExplanation {
             return "";
         }
         part.roles.put(part.operations.get(seen).index(), "shows that " + part.value(value) + " was there earlier");
-        return ", and " + part.value(value) + ", written once only" + part.among(value) + ", had been seen by process "
+        return "; " + part.value(value) + ", written once only" + part.among(value) + ", had been seen by process "
                 + part.operations.get(seen).process() + " before that began";
     }
 
@@ -170,7 +171,7 @@ final class OrderExplanation {
 
     /** The value {@code a} is the one that was shown last. */
     private Counterexample contradiction(int a, int b, int[] first, int[] last) {
-        String sentence = part.what(last[a]) + " although " + shown(first[b], b) + " before it began, and "
+        String sentence = part.what(last[a]) + " although " + shown(first[b], b) + " before it began; "
                 + part.what(last[b]) + " although " + shown(first[a], a)
                 + " before that began; each value was written once only" + part.among(a, b)
                 + ", so neither can have come first";
@@ -178,6 +179,7 @@ final class OrderExplanation {
     }
 
     private String shown(int op, int value) {
+        part.named.set(op);
         return h.effect[op] == value
                 ? part.value(value) + " had been written"
                 : part.value(value) + " had been seen by process "
@@ -217,7 +219,7 @@ final class OrderExplanation {
         part.roles.put(part.operations.get(first).index(), "shows that " + there + " was there before");
         part.roles.put(part.operations.get(last).index(), "shows that " + there + " was still there afterwards");
         boolean nothing = h.effect[op] == KEEP && h.guarded[op] == ABSENT;
-        String sentence = part.what(op) + " although " + shown(first, value) + " before it began, and "
+        String sentence = part.what(op) + " although " + shown(first, value) + " before it began; "
                 + part.what(last) + " after its response; " + there + " was written once only" + part.among(value)
                 + ", so it was there all the time";
         return part.build(nothing ? Kind.LOST_WRITE : Kind.ORDER_CONFLICT, sentence, op, part.operations.get(first));
@@ -262,7 +264,7 @@ final class OrderExplanation {
         if (able.length == 0 || able.length > NAMED) {
             return "";
         }
-        return ", and only " + String.join(" or ", able) + " can have set " + part.value(value);
+        return "; only " + String.join(" or ", able) + " can have set " + part.value(value);
     }
 
     /** The last of these operations to complete before {@code culprit} began. */

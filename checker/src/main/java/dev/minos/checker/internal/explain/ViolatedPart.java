@@ -13,14 +13,22 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The few operations that are to be explained, and the words for them. */
 final class ViolatedPart {
+    /** A proof of at most so many operations is shown whole. */
+    static final int ROWS = 8;
+
+    /** The last operations of a proof are always shown, unless the explanation chooses. */
+    private static final int LAST = 3;
+
     final KeyHistory h;
     /** The operations as they were recorded, and what part each plays, by its index. */
     final List<Operation> operations = new ArrayList<>();
@@ -32,6 +40,11 @@ final class ViolatedPart {
     private final int[] setters;
     private final boolean unfinished;
     private final HeldValue held;
+
+    /** The operations that the sentence names. */
+    final BitSet named = new BitSet();
+
+    private boolean chosen;
 
     /** {@code unfinished}: time ended before {@code minimal} was. */
     ViolatedPart(HeldValue held, KeyHistory minimal, boolean unfinished) {
@@ -61,7 +74,7 @@ final class ViolatedPart {
     }
 
     private String defaultRole(int op) {
-        String certain = h.required(op) ? "" : " (when it took effect does not matter)";
+        String certain = h.required(op) || chosen ? "" : " (when it took effect does not matter)";
         if (h.effect[op] != KEEP) {
             return (h.effect[op] == ABSENT ? "removes the value" : "writes " + value(h.effect[op])) + certain;
         }
@@ -130,7 +143,48 @@ final class ViolatedPart {
         return "";
     }
 
+    /** Folds all other operations of a long proof. The explanation rests on the recorded times of these. */
+    void showOnly(IntPredicate shown) {
+        chosen = true;
+        for (int op = 0; op < h.size; op++) {
+            roles.put(operations.get(op).index(), h.size <= ROWS || shown.test(op) ? defaultRole(op) : Phrases.SETUP);
+        }
+    }
+
+    /** Folds the changes that took effect before any read, and before any operation that the explanation is about. */
+    private void foldBeginning() {
+        int first = 0;
+        while (first < h.size - LAST
+                && !named.get(first)
+                && !h.readOnly(first)
+                && defaultRole(first).equals(roles.get(operations.get(first).index()))) {
+            first++;
+        }
+        BitSet used = new BitSet();
+        // The last change before them shows the state.
+        for (int op = first - 2; op >= 0; op--) {
+            Operation change = operations.get(op);
+            if (change.outcome() == Outcome.INFO
+                    ? used.get(h.effect[op])
+                    : change.completed() < operations.get(first).invoked()) {
+                roles.put(change.index(), Phrases.SETUP);
+                used.clear(h.effect[op]);
+                if (h.guard[op] == EQUALS) {
+                    used.set(h.guarded[op]);
+                }
+            }
+        }
+    }
+
     Counterexample build(Kind kind, String sentence, int culprit, @Nullable Operation proof) {
+        boolean needsNoOrder = kind == Kind.READ_FROM_THE_FUTURE || kind == Kind.VALUE_FROM_NOWHERE;
+        if (needsNoOrder && operations.size() > ROWS) {
+            for (int op = 0; op < h.size; op++) {
+                roles.replace(operations.get(op).index(), defaultRole(op), Phrases.SETUP);
+            }
+        } else if (!chosen && h.size > ROWS) {
+            foldBeginning();
+        }
         Operation blamed = operations.get(culprit);
         long gap = proof == null || proof.completedNanos() < 0 || blamed.invokedNanos() < 0
                 ? -1
@@ -140,10 +194,19 @@ final class ViolatedPart {
                 operations,
                 roles,
                 kind,
-                Phrases.capitalized(sentence) + (unfinished ? Explanation.UNFINISHED : ""),
+                Phrases.capitalized(sentence) + (unfinished && !chosen ? Explanation.UNFINISHED : ""),
                 blamed,
                 proof,
                 gap);
+    }
+
+    Counterexample refusal(int op) {
+        return build(
+                Kind.WRONG_REFUSAL,
+                who(op) + " was refused because the value was not " + value(h.guarded[op])
+                        + ", but the other operations leave no moment at which it was anything else",
+                op,
+                null);
     }
 
     /** What the register held instead of what {@code op} saw, as a clause; empty if the writes do not show that. */
@@ -152,6 +215,7 @@ final class ViolatedPart {
     }
 
     String who(int op) {
+        named.set(op);
         return who(operations.get(op));
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
+import dev.minos.checker.Counterexample.Kind;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.split.Splitter;
 import java.util.Arrays;
@@ -147,15 +148,17 @@ final class AppendSentences {
                 continue;
             }
             if (subject.precedes(op, read)) {
-                return says(read, op, "lacks " + whose(op) + " had completed before the read began");
+                return says(read, op, "lacks " + whose(op) + " had completed before the read began")
+                        .as(Kind.STALE_READ);
             }
             for (int other : contents.keySet()) {
                 if (subject.precedes(other, read) && of(other).contains(op)) {
                     return says(
-                            read,
-                            other,
-                            "lacks " + text(op) + ", which " + subject.name(other)
-                                    + " had returned before this read began");
+                                    read,
+                                    other,
+                                    "lacks " + text(op) + ", which " + subject.name(other)
+                                            + " had returned before this read began")
+                            .as(Kind.STALE_READ);
                 }
             }
             for (int later : of(read)) {
@@ -177,15 +180,17 @@ final class AppendSentences {
                 continue;
             }
             if (subject.precedes(op, read)) {
-                return says(read, op, "does not start with " + whose(op) + " had completed before the read began");
+                return says(read, op, "does not start with " + whose(op) + " had completed before the read began")
+                        .as(Kind.STALE_READ);
             }
             for (int other : contents.keySet()) {
                 if (subject.precedes(other, read) && of(other).contains(op)) {
                     return says(
-                            read,
-                            other,
-                            "does not start with " + text(op) + ", which " + subject.name(other)
-                                    + " had returned before this read began");
+                                    read,
+                                    other,
+                                    "does not start with " + text(op) + ", which " + subject.name(other)
+                                            + " had returned before this read began")
+                            .as(Kind.STALE_READ);
                 }
             }
         }

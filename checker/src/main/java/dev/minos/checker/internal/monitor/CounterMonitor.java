@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
+import dev.minos.checker.Counterexample.Kind;
 import dev.minos.checker.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
@@ -151,11 +152,15 @@ final class CounterMonitor implements Monitor {
         int evidence = tooFew ? raiser : -1;
         long start = lastAdd < 0 ? reached : reached - amount;
         return subject.violation(
-                new int[] {lastAdd, evidence, stuck},
-                start,
-                count > 1,
-                stuck,
-                evidence,
-                sentence + (count > 1 ? " (earlier adds are left out: the counter begins as " + start + " here)" : ""));
+                        new int[] {lastAdd, evidence, stuck},
+                        start,
+                        count > 1,
+                        stuck,
+                        evidence,
+                        sentence
+                                + (count > 1
+                                        ? " (earlier adds are left out: the counter begins as " + start + " here)"
+                                        : ""))
+                .as(tooFew ? Kind.STALE_READ : Kind.OTHER);
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
+import dev.minos.checker.Counterexample.Kind;
 import dev.minos.checker.Finding;
 import dev.minos.history.Operation;
 import java.util.List;
@@ -51,5 +52,14 @@ interface Monitor {
             boolean resumed,
             Operation culprit,
             @Nullable Operation evidence,
-            String sentence) {}
+            String sentence,
+            Kind kind) {
+        Violation(Part part, boolean resumed, Operation culprit, @Nullable Operation evidence, String sentence) {
+            this(part, resumed, culprit, evidence, sentence, Kind.OTHER);
+        }
+
+        Violation as(Kind usual) {
+            return new Violation(part, resumed, culprit, evidence, sentence, usual);
+        }
+    }
 }

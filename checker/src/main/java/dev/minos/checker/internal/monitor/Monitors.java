@@ -143,7 +143,7 @@ public final class Monitors {
         String start =
                 violation.resumed() ? describe(subject.model(), violation.part().initial()) : null;
         return new Counterexample(
-                culprit.key(), operations, roles, Counterexample.Kind.OTHER, sentence, culprit, evidence, start, -1);
+                culprit.key(), operations, roles, violation.kind(), sentence, culprit, evidence, start, -1);
     }
 
     private String remark(Monitor smallest, Monitor.Violation violation) {

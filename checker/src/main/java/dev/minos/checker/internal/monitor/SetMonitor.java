@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
+import dev.minos.checker.Counterexample.Kind;
 import dev.minos.checker.Finding;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.model.SetModel;
@@ -50,6 +51,7 @@ final class SetMonitor implements Monitor {
     private final int[] sizes;
 
     private @Nullable Violation violation;
+    private Kind kind = Kind.OTHER;
 
     SetMonitor(Subject subject) {
         this.subject = subject;
@@ -252,6 +254,7 @@ final class SetMonitor implements Monitor {
                             "contains " + valueOf(later) + ", but completed before " + subject.name(later)
                                     + " added it");
         }
+        kind = Kind.LOST_WRITE;
         if (isAdd(earlier)) {
             return no(
                     later,
@@ -268,7 +271,8 @@ final class SetMonitor implements Monitor {
     }
 
     private Finding no(int culprit, int evidence, String predicate, int... others) {
-        violation = subject.violation(culprit, evidence, subject.name(culprit) + " " + predicate);
+        violation = subject.violation(culprit, evidence, subject.name(culprit) + " " + predicate)
+                .as(kind);
         return Finding.no(
                 Phrases.NO_ORDER,
                 IntStream.concat(IntStream.of(culprit, evidence), Arrays.stream(others))

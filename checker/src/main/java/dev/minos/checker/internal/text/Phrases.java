@@ -15,6 +15,9 @@ public final class Phrases {
     public static final String REQUIRED = "must be explained";
     public static final String INDETERMINATE = "does not help, whenever it took effect";
 
+    /** The role of an operation that pictures fold away. */
+    public static final String SETUP = "leads up to the state";
+
     private static final int LONGEST = 100;
 
     private Phrases() {}
@@ -52,6 +55,11 @@ public final class Phrases {
                 + (isCas
                         ? " (expected " + value(operation.expected()) + ", new " + value(operation.argument()) + ")"
                         : "");
+    }
+
+    /** The line that stands for the operations with the role {@link #SETUP}. */
+    public static String folded(int operations) {
+        return operations + (operations == 1 ? " more operation leads" : " more operations lead") + " up to this state";
     }
 
     /** The text as the beginning of a sentence. */

@@ -91,7 +91,7 @@ final class Claim {
     }
 
     private Operation shownOf(long process) {
-        return example.operations().stream()
+        return example.shown().stream()
                 .filter(o -> o.process() == process)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("process " + process + " is named but not shown"));

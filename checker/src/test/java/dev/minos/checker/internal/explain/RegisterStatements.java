@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** What is said of registers. */
 final class RegisterStatements {
     private static final String NOTHING = "nothing";
-    private static final String LINK = "<?:, and |, while >?";
+    private static final String LINK = "<?:; |, while >?";
     private static final String AMONG = "< among these operations>?";
 
     static final List<Statement> CLAUSES = List.of(
@@ -69,7 +69,7 @@ final class RegisterStatements {
                     " although VAL had been seen by process NUM before <?:it|that> began",
                     c -> saw(c.process(2), c.text(1)) && before(c.process(2), c.it)),
             statement(
-                    ", and VAL, written once only" + AMONG + ", had been seen by process NUM before that began",
+                    "; VAL, written once only" + AMONG + ", had been seen by process NUM before that began",
                     c -> writes(c, c.text(1), 2) == 1
                             && saw(c.process(3), c.text(1))
                             && c.shows(o -> sets(o, shownBy(Objects.requireNonNull(c.example.evidence())))
@@ -89,7 +89,11 @@ final class RegisterStatements {
                             && !c.op(1).equals(c.op(2))
                             && initial(c).equals(c.text(3)) == c.has(4)
                             && writes(c, c.text(3), 5) == (c.has(4) ? 0 : 1)),
-            statement(", and only <the .*?> can have set VAL", RegisterStatements::onlyTheseCanHaveSet),
+            statement(
+                    "OP and OP both succeeded; no write can have restored the expected value between them",
+                    c -> Stream.of(c.op(1), c.op(2)).allMatch(o -> isOk(o, "cas") && saw(o, show(c.it.expected())))
+                            && !c.op(1).equals(c.op(2))),
+            statement("; only <the .*?> can have set VAL", RegisterStatements::onlyTheseCanHaveSet),
             statement(" before it began", c -> before(c.it, c.example.culprit())),
             statement("; the register held <[^;]*>", RegisterStatements::held),
             statement(
@@ -98,6 +102,9 @@ final class RegisterStatements {
 
     static final List<Statement> ROLES = List.of(
             statement("writes VAL", c -> sets(c.it, c.text(1))),
+            statement(
+                    "leads up to the state",
+                    c -> c.example.operations().size() > 8 && !c.it.equals(c.example.culprit())),
             statement("removes the value", c -> sets(c.it, NOTHING)),
             statement(" (when it took effect does not matter)", c -> EvidenceProperties.isRelaxed(c.example, c.it)),
             statement("was refused", c -> c.it.refused()),

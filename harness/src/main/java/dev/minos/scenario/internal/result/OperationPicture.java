@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.result;
 
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -49,7 +50,12 @@ public final class OperationPicture {
 
     /** Lines to print, without line ends. */
     public static List<String> draw(Counterexample example) {
-        return draw(example.operations(), example.roles(), List.of());
+        List<String> lines = new ArrayList<>(draw(example.shown(), example.roles(), List.of()));
+        int folded = example.folded().size();
+        if (folded > 0) {
+            lines.add(0, "(" + Phrases.folded(folded) + "; the JSON result lists them)");
+        }
+        return lines;
     }
 
     /** The same for any operations; {@code roles} has a remark for some of them, by index. No step of the evidence is left out. */

@@ -94,7 +94,7 @@ public final class ViolationText {
             Counterexample example = first.example();
             if (example != null) {
                 lines.addAll(OperationPicture.draw(example));
-                cited = example.operations();
+                cited = example.shown();
             }
         }
         lines.addAll(roles(cited, directory));

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,19 +73,25 @@ public final class Presence {
 
     /** A finding for each key that anything was said of. The time that the options give is that of all together. */
     public void judge(Findings findings) {
+        judge(findings, UnaryOperator.identity());
+    }
+
+    /** The same for a caller whose keys and values are not those of the history, and who rewords the counterexamples. */
+    public void judge(Findings findings, UnaryOperator<Counterexample> wording) {
         long deadline = System.nanoTime() + options.timeout().toNanos();
         Map<String, List<Change>> byKey = new HashMap<>();
         changes.forEach(change ->
                 byKey.computeIfAbsent(change.key(), unused -> new ArrayList<>()).add(change));
         sightings.forEach(sighting ->
                 sighting.shown().keySet().forEach(key -> byKey.computeIfAbsent(key, unused -> new ArrayList<>())));
-        byKey.keySet().stream().sorted().forEach(key -> findings.add(judge(key, byKey.get(key), deadline)));
+        byKey.keySet().stream().sorted().forEach(key -> findings.add(judge(key, byKey.get(key), deadline, wording)));
     }
 
     /** One event of the history of a key, at its place among all. */
     private record Event(int position, int row, Consumer<HistoryBuilder> what) {}
 
-    private KeyResult judge(String key, @Nullable List<Change> its, long deadlineNanos) {
+    private KeyResult judge(
+            String key, @Nullable List<Change> its, long deadlineNanos, UnaryOperator<Counterexample> wording) {
         Duration left = Duration.ofNanos(deadlineNanos - System.nanoTime());
         if (left.isNegative() || left.isZero()) {
             String reason =
@@ -121,11 +128,11 @@ public final class Presence {
             builder.at(begins ? history.invokedNanos(event.row()) : history.completedNanos(event.row()));
             event.what().accept(builder);
         }
-        return here(key, Linearizability.check(builder.build(), options.withTimeout(left)), events);
+        return here(key, Linearizability.check(builder.build(), options.withTimeout(left)), events, wording);
     }
 
     /** What was found of the key's history, in operations of the whole one. */
-    private KeyResult here(String key, Verdict verdict, List<Event> events) {
+    private KeyResult here(String key, Verdict verdict, List<Event> events, UnaryOperator<Counterexample> wording) {
         if (verdict.keys().isEmpty()) {
             return new KeyResult(key, KeyResult.Decision.LINEARIZABLE, 0, "zones", 0, 0, "", List::of, null);
         }
@@ -140,7 +147,7 @@ public final class Presence {
                 found.explainNanos(),
                 found.reason(),
                 List::of,
-                example == null ? null : here(example, events),
+                example == null ? null : wording.apply(here(example, events)),
                 found.limit());
     }
 

@@ -1,6 +1,7 @@
 package dev.minos.report.internal.anomaly;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
@@ -97,21 +98,26 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
     }
 
     private Markup drawing(String title, int culprit) {
-        List<Operation> drawn = excerpt(culprit, MAX_DRAWN);
+        List<Operation> shown =
+                operations.stream().filter(op -> violation.shows(op.index())).toList();
+        List<Operation> drawn = excerpt(shown.isEmpty() ? operations : shown, culprit, MAX_DRAWN);
+        int folded = operations.size() - shown.size();
         return Markup.of(
-                "{}{}{}",
+                "{}{}{}{}",
+                Markup.when(folded > 0, Markup.of("<p class=\"hint\">{}.</p>", Phrases.folded(folded))),
                 new ViolationPicture(scene(drawn, culprit), violation).svg(title),
                 Markup.when(
-                        drawn.size() < operations.size(),
+                        drawn.size() < shown.size(),
                         Markup.of(
                                 "<p class=\"hint\">The picture shows {} of the {}.</p>",
                                 drawn.size(),
                                 Formats.count(operations.size(), "operation"))),
-                new OperationTable(excerpt(culprit, OperationTable.MAX_ROWS), violation).markup(operations.size()));
+                new OperationTable(excerpt(operations, culprit, OperationTable.MAX_ROWS), violation)
+                        .markup(operations.size()));
     }
 
     /** At most {@code limit} operations: the first ones, or those that lead up to the culprit. */
-    private List<Operation> excerpt(int culprit, int limit) {
+    private static List<Operation> excerpt(List<Operation> operations, int culprit, int limit) {
         int afterCulprit = operations.stream().map(Operation::index).toList().indexOf(culprit) + 1;
         int end = Math.min(operations.size(), Math.max(limit, afterCulprit));
         return operations.subList(Math.max(0, end - limit), end);

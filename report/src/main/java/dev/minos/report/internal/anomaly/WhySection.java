@@ -69,7 +69,8 @@ public final class WhySection {
         return run.verdicts().stream()
                 .sorted(Comparator.comparing(mode -> status(run, mode)))
                 .flatMap(mode -> drawn(mode).stream())
-                .flatMap(violation -> violation.operations().stream().limit(OperationTable.MAX_ROWS))
+                .flatMap(violation ->
+                        violation.operations().stream().filter(violation::shows).limit(OperationTable.MAX_ROWS))
                 .distinct()
                 .map(operations::get)
                 .filter(Objects::nonNull)

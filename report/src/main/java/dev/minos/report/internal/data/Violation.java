@@ -37,6 +37,11 @@ public record Violation(
         return roles.getOrDefault(index, new Part(Role.CONTEXT, ""));
     }
 
+    /** Whether pictures show the operation. Those that only lead up to the state are folded into one line. */
+    public boolean shows(int index) {
+        return roleOf(index).type() != Role.SETUP;
+    }
+
     /** The anomalies of a mode. One that repeats a counterexample only gives it its name. */
     public static List<Violation> of(ModeResult mode) {
         List<Violation> all = new ArrayList<>();

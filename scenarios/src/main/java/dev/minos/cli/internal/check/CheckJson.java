@@ -197,6 +197,10 @@ public final class CheckJson {
         if (!counterexamples.isEmpty() && counterexamples.get(0).start() != null) {
             json.put("start", counterexamples.get(0).start());
         }
+        counterexamples.stream()
+                .limit(1)
+                .flatMap(first -> first.folded().stream())
+                .forEach(index -> json.withArrayProperty("folded").add(index));
         json.setAll(general(mode));
         mode.check()
                 .figures()

@@ -1,0 +1,161 @@
+package dev.minos.checker.internal.explain;
+
+import static dev.minos.checker.KeyHistory.DIFFERS;
+import static dev.minos.checker.KeyHistory.EQUALS;
+import static dev.minos.checker.KeyHistory.KEEP;
+
+import dev.minos.checker.Counterexample;
+import dev.minos.checker.Counterexample.Kind;
+import dev.minos.checker.Finding;
+import dev.minos.checker.Finding.Answer;
+import dev.minos.checker.Intervals;
+import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.KeyHistory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains a violation among compare-and-sets. Each depends on the one before, so a minimal proof keeps the whole chain
+ * and few of its response times. With the times restored, the culprit is the first response that has no explanation.
+ * A linearization of the operations up to it shows which one replaced the value that the culprit saw.
+ */
+final class ChainExplanation {
+    private final ViolatedPart part;
+    private final KeyHistory h;
+    private final KeyHistory whole;
+    private final Function<KeyHistory, Finding> decider;
+
+    /** The operations of the part with their times in the whole history. Their source is their number in the part. */
+    private final List<Update> timed = new ArrayList<>();
+
+    ChainExplanation(ViolatedPart part, KeyHistory whole, Function<KeyHistory, Finding> decider) {
+        this.part = part;
+        this.h = part.h;
+        this.whole = whole;
+        this.decider = decider;
+        for (int at = 0; at < whole.size && timed.size() < h.size; at++) {
+            int op = timed.size();
+            if (whole.source[at] == h.source[op]) {
+                long end = whole.required(at) ? whole.completed[at] : Update.NEVER;
+                timed.add(new Update(
+                        h.guard[op], h.guarded[op], h.effect[op], whole.invoked[at], end, op, KeyHistory.NO_VERSION));
+            }
+        }
+    }
+
+    /** Null unless the culprit saw a value that had been replaced, or denied the current one. */
+    @Nullable
+    Counterexample replaced() {
+        int culprit = IntStream.range(0, h.size).anyMatch(this::swaps) ? firstUnexplained() : -1;
+        if (culprit < 0 || h.guard[culprit] == KeyHistory.ANY) {
+            return null;
+        }
+        KeyHistory others = until(culprit, op -> op != culprit);
+        Finding found = decider.apply(others);
+        return found.is(Answer.YES) ? replaced(culprit, others.sources(found.order())) : null;
+    }
+
+    private @Nullable Counterexample replaced(int culprit, int[] order) {
+        int value = h.guarded[culprit];
+        int from = order.length;
+        while (from > 0 && h.effect[order[from - 1]] != value) {
+            from--;
+        }
+        int writer = from == 0 ? -1 : order[from - 1];
+        int[] later =
+                Arrays.stream(order, from, order.length).dropWhile(h::readOnly).toArray();
+        if (h.guard[culprit] == DIFFERS) {
+            return writer < 0 || later.length > 0 ? null : refusal(culprit, writer);
+        }
+        if (later.length == 0 || (writer < 0 ? value != h.initial : !swaps(later[0]) && !precedes(writer, later[0]))) {
+            return null;
+        }
+        int next = later[0];
+        boolean twoWinners = swaps(culprit) && swaps(next) && timed.get(next).required();
+        int proof = twoWinners
+                ? next
+                : Arrays.stream(later)
+                        .filter(op -> precedes(op, culprit) && h.guard[op] != DIFFERS)
+                        .findFirst()
+                        .orElse(-1);
+        if (proof < 0 || (!h.required(culprit) && omitsWriter(culprit, next))) {
+            return null;
+        }
+        // Another use of the value at that time is part of the contradiction.
+        IntPredicate rival = op -> (h.effect[op] == value || (swaps(op) && h.guarded[op] == value))
+                && timed.get(op).required()
+                && !precedes(op, writer < 0 ? next : writer)
+                && !precedes(culprit, op);
+        part.showOnly(rival.or(op -> op == writer || op == next || op == proof || op == culprit));
+        return twoWinners ? lostUpdate(culprit, next) : new OrderExplanation(part).stale(culprit, proof, "");
+    }
+
+    private Counterexample refusal(int culprit, int writer) {
+        part.showOnly(
+                op -> op == writer || (timed.get(op).required() && !precedes(op, writer) && !precedes(culprit, op)));
+        return part.refusal(culprit);
+    }
+
+    private Counterexample lostUpdate(int culprit, int other) {
+        String value = part.value(h.guarded[culprit]);
+        part.roles.put(part.operations.get(Math.min(other, culprit)).index(), "replaced " + value);
+        part.roles.put(part.operations.get(Math.max(other, culprit)).index(), "replaced the same " + value);
+        String sentence = part.who(culprit) + " and " + part.who(other)
+                + " both succeeded; no write can have restored the expected value between them";
+        return part.build(Kind.DOUBLE_SWAP, sentence, culprit, part.operations.get(other));
+    }
+
+    /** The proof did not need the culprit's response, so it may lack a write that explains it. */
+    private boolean omitsWriter(int culprit, int next) {
+        return Arrays.stream(part.allWritersSeenBy(culprit))
+                .filter(at -> whole.invoked[at] < timed.get(culprit).completed()
+                        && whole.completed[at] > timed.get(next).invoked())
+                .anyMatch(at -> Arrays.stream(h.source).noneMatch(source -> source == whole.source[at]));
+    }
+
+    /** By bisection; -1 if a prefix cannot be decided. */
+    private int firstUnexplained() {
+        int[] ends = timed.stream()
+                .filter(Update::required)
+                .sorted(Comparator.comparingLong(Update::completed))
+                .mapToInt(Update::source)
+                .toArray();
+        int low = 0;
+        int high = ends.length - 1;
+        // It is usually the last one.
+        for (int at = high - 1; low < high; at = (low + high) / 2) {
+            Finding found = decider.apply(until(ends[at], op -> true));
+            if (found.is(Answer.UNKNOWN)) {
+                return -1;
+            }
+            low = found.is(Answer.YES) ? at + 1 : low;
+            high = found.is(Answer.NO) ? at : high;
+        }
+        return ends[high];
+    }
+
+    /** The included operations as they were known when {@code last} completed. */
+    private KeyHistory until(int last, IntPredicate included) {
+        long end = timed.get(last).completed();
+        return Intervals.history(
+                h.initial,
+                timed.stream()
+                        .filter(op -> op.invoked() < end && included.test(op.source()))
+                        .map(op -> op.completed() > end ? op.weakened() : op)
+                        .toList());
+    }
+
+    private boolean precedes(int first, int second) {
+        return timed.get(first).completed() < timed.get(second).invoked();
+    }
+
+    private boolean swaps(int op) {
+        return h.guard[op] == EQUALS && h.effect[op] != KEEP;
+    }
+}
