@@ -131,10 +131,14 @@ final class PlantedAnomalyProperties {
         void run(int steps) {
             for (int i = 0; i < steps; i++) {
                 int first = change(next());
+                boolean unanswered = mix != Mix.CYCLE && random.nextInt(15) == 0;
+                if (unanswered) {
+                    read(state); // An unseen write could take effect later, and excuse a planted mismatch.
+                }
                 if (random.nextInt(4) == 0) {
                     clients.ok(change(next()));
                 }
-                if (mix != Mix.CYCLE && random.nextInt(15) == 0) {
+                if (unanswered) {
                     clients.info(first);
                 } else {
                     clients.ok(first);
