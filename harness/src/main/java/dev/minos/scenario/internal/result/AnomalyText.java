@@ -29,9 +29,9 @@ public final class AnomalyText {
 
     private AnomalyText() {}
 
-    /** "anomaly: stale-read", or "anomalies: stale-read on 3 keys, missed-write", of a check that stops at a key's first. */
+    /** "anomaly: stale-read", or "anomalies: stale-read (on 3 keys), missed-write", of a check that stops at a key's first. */
     public static String names(List<Anomaly> anomalies, Map<String, List<String>> details) {
-        return names(anomalies, details, " on %,d keys");
+        return names(anomalies, details, " (on %,d keys)");
     }
 
     private static String names(List<Anomaly> anomalies, Map<String, List<String>> details, String format) {

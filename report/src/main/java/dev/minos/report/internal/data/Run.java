@@ -11,7 +11,6 @@ import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.MeasuresJson;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.MissedClients;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
@@ -93,7 +92,6 @@ public record Run(
     /** The warnings of the preflight and of the checks, a sentence each. */
     public List<String> warnings() throws IOException {
         List<String> all = new ArrayList<>(judgement.warnings());
-        all.addAll(MissedClients.in(judgement.recorded().observations().remark()));
         if (directory != null && Files.isRegularFile(directory.resolve(RecordedRun.WARNINGS))) {
             Files.readAllLines(directory.resolve(RecordedRun.WARNINGS)).forEach(line -> all.add("Warning: " + line));
         }

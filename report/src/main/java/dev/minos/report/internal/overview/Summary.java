@@ -6,6 +6,7 @@ import dev.minos.report.internal.section.ModeComparison;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.result.MissedClients;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class Summary {
                 <section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
                 <h1 id="verdict-heading">{}</h1>{}{}
-                <ul class="sentences">{}</ul>
+                <ul class="sentences">{}</ul>{}
                 </section>
                 {}{}{}
                 """,
@@ -61,9 +62,21 @@ public final class Summary {
                         ? VerdictMarkup.sentences(
                                 runs.get(0).info(), runs.get(0).judgement())
                         : reasons(),
+                warnings(),
                 new SystemSection(runs).markup(),
                 comparison(),
                 new WriteModeComparison(runs).markup());
+    }
+
+    private List<Markup> warnings() {
+        return runs.stream()
+                .flatMap(run -> MissedClients.in(
+                                run.judgement().recorded().observations().remark())
+                        .stream()
+                        .map(warning -> (runs.size() > 1 ? run.name() + ": " : "") + warning))
+                .limit(MAX_NAMED)
+                .map(text -> Markup.of("<p><strong>{}</strong></p>", Formats.visible(text, 400)))
+                .toList();
     }
 
     /** As in the terminal, registers are not mixed with workloads whose modes also name scans and transactions. */
