@@ -49,11 +49,11 @@ final class ChainExplanation {
         }
     }
 
-    /** Null unless the culprit saw a value that had been replaced, or denied the current one. */
+    /** Null unless the culprit saw a value that had been replaced. */
     @Nullable
     Counterexample replaced() {
         int culprit = IntStream.range(0, h.size).anyMatch(this::swaps) ? firstUnexplained() : -1;
-        if (culprit < 0 || h.guard[culprit] == KeyHistory.ANY) {
+        if (culprit < 0 || h.guard[culprit] != EQUALS) {
             return null;
         }
         KeyHistory others = until(culprit, op -> op != culprit);
@@ -70,9 +70,6 @@ final class ChainExplanation {
         int writer = from == 0 ? -1 : order[from - 1];
         int[] later =
                 Arrays.stream(order, from, order.length).dropWhile(h::readOnly).toArray();
-        if (h.guard[culprit] == DIFFERS) {
-            return writer < 0 || later.length > 0 ? null : refusal(culprit, writer);
-        }
         if (later.length == 0 || (writer < 0 ? value != h.initial : !swaps(later[0]) && !precedes(writer, later[0]))) {
             return null;
         }
@@ -96,9 +93,26 @@ final class ChainExplanation {
         return twoWinners ? lostUpdate(culprit, next) : new OrderExplanation(part).stale(culprit, proof, "");
     }
 
-    private Counterexample refusal(int culprit, int writer) {
-        part.showOnly(
-                op -> op == writer || (timed.get(op).required() && !precedes(op, writer) && !precedes(culprit, op)));
+    /** Null unless the proof has a linearization without its last refused compare-and-set. */
+    @Nullable
+    Counterexample refused() {
+        int culprit = IntStream.range(0, h.size)
+                .filter(op -> h.guard[op] == DIFFERS)
+                .max()
+                .orElse(-1);
+        if (culprit < 0) {
+            return null;
+        }
+        KeyHistory others = Intervals.history(
+                h.initial, timed.stream().filter(op -> op.source() != culprit).toList());
+        Finding found = decider.apply(others);
+        if (!found.is(Answer.YES)) {
+            return null;
+        }
+        int writer = Arrays.stream(others.sources(found.order()))
+                .filter(op -> h.effect[op] == h.guarded[culprit] && !precedes(culprit, op))
+                .reduce(culprit, (earlier, later) -> later);
+        part.showOnly(op -> op == writer || op == culprit || (h.required(op) && !precedes(op, writer)));
         return part.refusal(culprit);
     }
 

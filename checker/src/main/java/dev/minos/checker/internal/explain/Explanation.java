@@ -54,6 +54,7 @@ public final class Explanation {
         ChainExplanation chain = new ChainExplanation(part, whole, decider);
         boolean isLong = h.size > ViolatedPart.ROWS;
         Counterexample found = unwritten();
+        found = found == null && isLong ? chain.refused() : found;
         found = found == null && isLong ? chain.replaced() : found;
         if (found == null && h.size > COMPARED) {
             return order.other();
