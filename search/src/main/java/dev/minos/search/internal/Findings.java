@@ -92,7 +92,7 @@ final class Findings {
         Entry.Reproduction reproduction = new Entry.Reproduction(
                 name + "/" + scenario.getFileName(),
                 episode.scenario().plan().lines(),
-                "minos replay " + run,
+                ReplayLine.command("replay", run),
                 0,
                 0,
                 false,
