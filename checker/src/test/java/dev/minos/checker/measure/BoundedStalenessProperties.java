@@ -7,6 +7,7 @@ import dev.minos.checker.BoundedStaleness;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Validity;
 import dev.minos.history.History;
+import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
 import java.time.Duration;
 import java.util.Objects;
@@ -75,6 +76,20 @@ class BoundedStalenessProperties {
                 .get(0)
                 .description();
         assertTrue(sentence.endsWith("\"b\" had been written 50 ns before it began"), sentence);
+    }
+
+    @Example
+    void anExplanationWithoutATimeGetsTheAgeOfItsLastRead() {
+        HistoryBuilder clients = History.builder();
+        clients.at(1).invoke(1, "write", "x", "a").at(2).invoke(2, "write", "x", "b");
+        clients.at(3).ok(1).at(4).ok(2);
+        clients.at(50).invoke(1, "read", "x").at(51).invoke(2, "read", "x");
+        clients.at(52).ok(1, "a").at(53).ok(2, "b");
+        String sentence = BoundedStaleness.check(clients.build(), Duration.ofNanos(10), CheckOptions.defaults())
+                .anomalies()
+                .get(0)
+                .description();
+        assertTrue(sentence.endsWith("(read #5 began 47 ns after #1 had completed)"), sentence);
     }
 
     @Example

@@ -230,6 +230,6 @@ public record ModelCounterexample<S>(
                 .filter(operation -> operation.index() != culprit.index())
                 .map(ModelCounterexample::named)
                 .toList();
-        return others.isEmpty() || others.size() > NAMED ? "" : ", given " + String.join(" and ", others);
+        return others.isEmpty() || others.size() > NAMED ? "" : "; it conflicts with " + String.join(" and ", others);
     }
 }

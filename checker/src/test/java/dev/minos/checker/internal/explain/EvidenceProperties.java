@@ -57,7 +57,7 @@ final class EvidenceProperties {
                     c -> c.has(2)
                             ? c.text(1).equals(c.example.start())
                             : c.example.start() == null && c.text(1).equals(c.definition.describeInitial())),
-            statement("<?: explains|, given| and> " + NAMED, c -> {
+            statement("<?: explains|; it conflicts with| and> " + NAMED, c -> {
                 Operation o = c.process(3);
                 return Claim.isOk(o, c.text(1))
                         && (!c.has(2) || c.is(2, o.argument()))

@@ -92,6 +92,20 @@ final class PlantedAnomalyProperties {
         }
     }
 
+    @Property(tries = 10, shrinking = ShrinkingMode.OFF)
+    void inAMultiRegister(@ForAll boolean chained, @ForAll long seed) {
+        long length = 20L + new Random(seed).nextInt(60);
+        HistoryBuilder clients = History.builder();
+        for (long i = 0; i <= length; i++) {
+            List<?> steps = List.of(
+                    chained && i > 0 ? List.of("read", "x", i - 1) : List.of("write", "y", i),
+                    List.of("write", "x", i));
+            clients.invoke(1, "txn", "k", steps).ok(1, steps);
+        }
+        List<?> stale = List.of(List.of("read", "x", length - 1));
+        explained(clients.invoke(2, "txn", "k", stale).ok(2, stale), "multi-register", "nonlinearizable");
+    }
+
     @Example
     void aValueOfAnotherKeyNamesThatKey() {
         HistoryBuilder clients = History.builder();
