@@ -3,14 +3,17 @@ package dev.minos.scenario.promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.scenario.internal.result.AnomalyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SetPromiseTest {
@@ -93,6 +96,21 @@ final class SetPromiseTest {
                         + " which adds \"b\", had completed before it began",
                 found.sentence());
         assertEquals(Map.of(2, "adds \"b\"", 4, "lacks \"b\""), found.roles());
+    }
+
+    @Test
+    void missingElementsAreNotCountedAsKeys() {
+        HistoryBuilder history = added("a", "b", "c");
+        read(history, 2, List.of("a"));
+        List<Counterexample> found =
+                SetPromise.judge(history.snapshot(), "consistent", CheckOptions.defaults()).keys().stream()
+                        .flatMap(key -> Stream.ofNullable(key.counterexample()))
+                        .toList();
+        List<Anomaly> anomalies = found.stream().map(Anomaly::of).toList();
+        List<String> keys = found.stream().map(one -> String.valueOf(one.key())).toList();
+        assertEquals("anomalies: missed-write (2 times)", AnomalyText.names(anomalies, Map.of(), keys));
+        assertEquals(
+                "anomalies: missed-write (on 2 keys)", AnomalyText.names(anomalies, Map.of(), List.of("s0", "s1")));
     }
 
     @Test

@@ -29,9 +29,14 @@ public final class AnomalyText {
 
     private AnomalyText() {}
 
-    /** "anomaly: stale-read", or "anomalies: stale-read (on 3 keys), missed-write", of a check that stops at a key's first. */
-    public static String names(List<Anomaly> anomalies, Map<String, List<String>> details) {
-        return names(anomalies, details, " (on %,d keys)");
+    /**
+     * "anomaly: stale-read", or "anomalies: stale-read (on 3 keys), missed-write".
+     *
+     * @param keys the key of each counterexample; a set has a counterexample for each element
+     */
+    public static String names(List<Anomaly> anomalies, Map<String, List<String>> details, List<String> keys) {
+        boolean isOnePerKey = keys.stream().distinct().count() == keys.size();
+        return names(anomalies, details, isOnePerKey ? " (on %,d keys)" : " (%,d times)");
     }
 
     private static String names(List<Anomaly> anomalies, Map<String, List<String>> details, String format) {

@@ -84,7 +84,10 @@ public final class ViolationText {
                     : AnomalyText.cited(history, mode.anomalies().get(0).operations());
         } else {
             ModeResult.Violation first = mode.violations().get(0);
-            lines.add(AnomalyText.names(mode.anomalies(), mode.details()));
+            lines.add(AnomalyText.names(
+                    mode.anomalies(),
+                    mode.details(),
+                    mode.violations().stream().map(ModeResult.Violation::key).toList()));
             // A workload may know the cause of a counterexample.
             mode.anomalies().stream()
                     .limit(1)

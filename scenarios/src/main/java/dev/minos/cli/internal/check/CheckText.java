@@ -58,7 +58,12 @@ public record CheckText(PrintWriter out) {
         List<String> lines = found.isEmpty()
                 ? AnomalyText.lines(anomalies, mode.check().details(), judged.history())
                 : List.of(
-                        AnomalyText.names(anomalies, mode.check().details()),
+                        AnomalyText.names(
+                                anomalies,
+                                mode.check().details(),
+                                found.stream()
+                                        .map(one -> String.valueOf(one.key()))
+                                        .toList()),
                         found.get(0).sentence());
         (judged.isOfRun() ? ViolationText.unquoted(judged.verdict(), lines) : lines)
                 .forEach(line -> printCut(indented(line)));
