@@ -15,6 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangeTest {
     @TempDir
@@ -55,6 +57,22 @@ class ChangeTest {
         lenient.mode("default", "violated", "any", true);
         assertTrue(page(Fixtures.forbidden(directory.resolve("then")), lenient.write())
                 .contains("1 scenario undecided."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, holds, fixed", "500, holds, fixed", "2000, holds, undecided", "1000, unchecked, undecided"})
+    void onlyTheSameOrATighterBoundIsAFix(int millis, String status, String result) throws IOException {
+        assertTrue(page(bounded("violated", 1000, "violated"), bounded("expected", millis, status))
+                .contains("1 scenario " + result));
+    }
+
+    private Path bounded(String outcome, int millis, String status) {
+        RunFixture run = new RunFixture(directory.resolve(outcome), "lease").verdict(outcome, "");
+        run.mode("default", "violated", "any", outcome.equals("expected"))
+                .putObject("stalenessBound")
+                .put("millis", millis)
+                .put("status", status);
+        return run.write();
     }
 
     @Test

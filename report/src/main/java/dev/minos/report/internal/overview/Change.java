@@ -1,11 +1,17 @@
 package dev.minos.report.internal.overview;
 
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.StalenessBound;
+import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the runs of one scenario before and after a change say about that change. */
 public record Change(Kind kind, String sentence) {
@@ -27,7 +33,10 @@ public record Change(Kind kind, String sentence) {
         }
     }
 
-    public static Change of(List<RunVerdict> before, List<RunVerdict> after) {
+    public static Change of(List<RunVerdict> earlier, List<RunVerdict> after) {
+        // The same rate as 'minos replay' printed.
+        List<RunVerdict> before =
+                earlier.stream().filter(run -> run.cause() != Cause.INTERRUPTED).toList();
         List<RunVerdict> failures =
                 before.stream().filter(RunVerdict::isStoreFailure).toList();
         Rate rate = new Rate(failures.size(), 0, before.size());
@@ -48,17 +57,44 @@ public record Change(Kind kind, String sentence) {
                 counts + " " + rate.advice() + " " + passed + " passed.");
     }
 
-    /** To allow a violation, or to drop its mode, fixes nothing. */
+    /** To allow a violation, or to drop its mode or its promise, fixes nothing. */
     private static boolean passes(RunVerdict run, List<RunVerdict> failures) {
         return run.conclusion() == Conclusion.EXPECTED
                 && failures.stream()
                         .flatMap(failure -> failure.modes().stream())
-                        .filter(then -> !then.met())
-                        .allMatch(then -> {
-                            ModeResult now = run.mode(then.mode());
-                            return now != null
-                                    && (now.expectation() == then.expectation()
-                                            || run.status(now).kind() == ModeStatus.Kind.HOLDS);
-                        });
+                        .allMatch(then -> then.met() || meets(run, then))
+                && failures.stream()
+                        .flatMap(Change::writeModes)
+                        .filter(WriteModeResult::violated)
+                        .allMatch(then ->
+                                writeModes(run).anyMatch(now -> now.mode().equals(then.mode()) && now.durable()));
+    }
+
+    private static Stream<WriteModeResult> writeModes(RunVerdict run) {
+        return run.recorded().lostWrites().modes().stream();
+    }
+
+    private static boolean meets(RunVerdict run, ModeResult then) {
+        ModeResult now = run.mode(then.mode());
+        return now != null
+                && (run.status(now).kind() == ModeStatus.Kind.HOLDS
+                        || (now.expectation() == then.expectation()
+                                && keeps(now.bound(), then.bound())
+                                && claims(now, Check.Status.PASSED).containsAll(claims(then, Check.Status.FAILED))));
+    }
+
+    private static boolean keeps(@Nullable StalenessBound now, @Nullable StalenessBound then) {
+        return then == null
+                || then.status() != StalenessBound.Status.VIOLATED
+                || (now != null
+                        && now.status() == StalenessBound.Status.HOLDS
+                        && now.limit().compareTo(then.limit()) <= 0);
+    }
+
+    private static List<String> claims(ModeResult mode, Check.Status status) {
+        return mode.claims().stream()
+                .filter(claim -> claim.status() == status)
+                .map(Check::name)
+                .toList();
     }
 }

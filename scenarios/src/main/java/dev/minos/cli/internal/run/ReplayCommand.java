@@ -4,6 +4,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Subcommand;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
@@ -72,12 +73,9 @@ public final class ReplayCommand extends Subcommand {
         Path original = pinned(run);
         Path baseline = before == null ? original : pinned(before);
         Running.Style style = Running.Style.plain(Links.of(replay));
-        List<RunResult> results =
-                new Running(spec, place, replay.seed(), out.path(), style).perform(replay.times(times));
-        replay.compared(results).forEach(spec.commandLine().getOut()::println);
-        if (before != null || replay.outcome().equals(Conclusion.VIOLATED.text())) {
-            conclude(original, baseline, results);
-        }
+        List<RunResult> results = new Running(spec, place, replay.seed(), out.path(), style)
+                .closingWith(begun -> conclude(replay, original, baseline, begun))
+                .perform(replay.times(times));
         return Running.exitCode(results);
     }
 
@@ -89,19 +87,29 @@ public final class ReplayCommand extends Subcommand {
         return real.equals(directory.toAbsolutePath()) ? directory : real;
     }
 
-    private void conclude(Path original, Path baseline, List<RunResult> results) {
+    private void conclude(Replay replay, Path original, Path baseline, List<RunResult> begun) {
         PrintWriter terminal = spec.commandLine().getOut();
-        Path first = results.get(0).directory();
-        if (!Replay.isRun(first)) {
+        List<RunResult> results = begun.stream()
+                .filter(result -> result.cause() != Cause.INTERRUPTED)
+                .toList();
+        if (results.isEmpty()) {
             return;
         }
-        Path replays = Objects.requireNonNull(first.getParent());
+        replay.compared(results).forEach(terminal::println);
+        if (before == null && !replay.outcome().equals(Conclusion.VIOLATED.text())) {
+            return;
+        }
+        Path replays = Objects.requireNonNull(results.get(0).directory().getParent());
         Rate rate = new Rate(NextSteps.failed(results).size(), 0, results.size());
         if (rate.failed() > 0) {
             terminal.println(rate.advice() + " After the fix, run:");
             terminal.println("confirm  " + new NextSteps(terminal, out.path()).command("replay", original) + " --times "
                     + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays));
-        } else {
+        } else if (results.stream().anyMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
+            if (before == null) {
+                terminal.println(
+                        "If the store is unchanged, raise --times until a replay fails: these passes show no fix.");
+            }
             terminal.println("A replay can pass by luck. The comparison says whether enough have passed:");
             terminal.println("compare  " + ReplayLine.command("report", baseline) + " " + ReplayLine.word(replays));
         }

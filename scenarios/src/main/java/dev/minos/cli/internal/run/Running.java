@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -44,6 +45,7 @@ final class Running {
     private final Style style;
     private final Terminal people;
     private final PrintWriter terminal;
+    private @Nullable Consumer<List<RunResult>> closing;
 
     /**
      * How to tell of the runs.
@@ -68,6 +70,12 @@ final class Running {
                 ? Terminal.standardError(spec.commandLine().getErr())
                 : Terminal.standardOutput(spec.commandLine().getOut());
         this.terminal = people.out();
+    }
+
+    /** Replaces the next steps at the end of the output. After Ctrl-C, the process ends before {@link #perform} returns. */
+    Running closingWith(Consumer<List<RunResult>> lastLines) {
+        closing = lastLines;
+        return this;
     }
 
     /** What came of each scenario; the matrix and the page have been written. */
@@ -183,7 +191,9 @@ final class Running {
         }
         Path page = page(suite, directory);
         terminal.println("recheck  " + ReplayLine.command("check", directory.path()));
-        if (!spec.name().equals("replay")) {
+        if (closing != null) {
+            closing.accept(begun);
+        } else {
             NextSteps next = new NextSteps(terminal, out);
             for (Path run :
                     NextSteps.failed(results).stream().limit(NextSteps.MAX_RUNS).toList()) {

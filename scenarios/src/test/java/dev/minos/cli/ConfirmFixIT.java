@@ -1,0 +1,93 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.minos.fault.Tools;
+import dev.minos.testing.TakesLong;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The printed commands, pasted into a shell, lead from a failed run to a confirmed fix. */
+final class ConfirmFixIT {
+    private static final String STORE = """
+            import http.server, sys
+            values, garbage = {"/ready": b""}, [b"?"] * 20
+            class Handler(http.server.BaseHTTPRequestHandler):
+                def do_GET(self):
+                    value = garbage.pop() if garbage and self.path != "/ready" else values.get(self.path, b"")
+                    self.send_response(200 if self.path in values else 404)
+                    self.send_header("Content-Length", len(value))
+                    self.send_header("Connection", "close")
+                    self.end_headers()
+                    self.wfile.write(value)
+                def do_PUT(self):
+                    values[self.path] = self.rfile.read(int(self.headers["Content-Length"]))
+                    self.do_GET()
+            host, port = sys.argv[1].split(":")
+            http.server.ThreadingHTTPServer((host, int(port)), Handler).serve_forever()
+            """;
+    private static final String SYSTEM = """
+            name: store
+            description: Its first responses are garbage.
+            command: [python3, '{here}/store.py', '{http}']
+            status: {get: /ready}
+            requests:
+              read:
+                consistent: {get: '/kv/{key}', answers: [{status: 200, means: ok}, {status: 404, means: absent}]}
+              write: {put: '/kv/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
+            """;
+    private static final String SCENARIO = """
+            name: short
+            description: One client overwrites a key.
+            nodes: 1
+            workload: {keys: 1, clients: [{count: 1, rate: 100, mix: {write: 1, consistent-read: 1}}]}
+            warm-up: 0s
+            time: 2s
+            quiet: 0s
+            expect: {consistent: linearizable}
+            """;
+
+    @Test
+    @TakesLong
+    void alsoIfTheReplaysAreInterrupted(@TempDir Path directory) throws Exception {
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is not installed");
+        Files.writeString(directory.resolve("store.py"), STORE);
+        Files.writeString(directory.resolve("store.yaml"), SYSTEM);
+        Files.writeString(directory.resolve("short.yaml"), SCENARIO);
+        Shell shell = new Shell(directory);
+        Shell.Said failed = shell.run("./minos run short.yaml --system store.yaml --no-preflight --out \"it's out\"");
+        assertEquals(1, failed.code(), failed.text());
+
+        Path output = shell.newOutput();
+        Process replay =
+                shell.begin("exec " + printed("replay", failed.text()).replace("--times 3", "--times 50"), output);
+        try {
+            shell.await(replay, output, "\nshort-2: ");
+        } finally {
+            replay.destroy();
+            assertTrue(replay.waitFor(1, TimeUnit.MINUTES));
+        }
+        String replayed = Files.readString(output);
+        assertTrue(replayed.matches("(?s).*Not run: .*failure rate of (\\d+) in \\1 runs.*"), replayed);
+
+        Files.writeString(directory.resolve("store.py"), STORE.replace("* 20", "* 0"));
+        Shell.Said confirmed = shell.run(printed("confirm", replayed));
+        assertEquals(0, confirmed.code(), confirmed.text());
+        String compared = shell.run(printed("compare", confirmed.text())).text();
+        assertTrue(compared.contains("1 scenario fixed."), compared);
+    }
+
+    private static String printed(String label, String text) {
+        Matcher line =
+                Pattern.compile("(?m)^" + label + " +(?:\\S+=\\S+ )?(minos .*)").matcher(text);
+        assertTrue(line.find(), text);
+        return "./" + line.group(1);
+    }
+}
