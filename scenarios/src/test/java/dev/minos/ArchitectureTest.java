@@ -93,6 +93,8 @@ final class ArchitectureTest {
             "scenario.internal.file.ScenarioBuilder",
             // Searching and shrinking run their episodes on a warm cluster.
             "scenario.internal.reuse",
+            // The search varies keys and values, and fitting keeps them within a store's limits.
+            "scenario.internal.data",
             // A Maelstrom program, and the requests of its workloads.
             "system.internal.maelstrom.NodeProgram",
             "system.internal.maelstrom.Rpc",

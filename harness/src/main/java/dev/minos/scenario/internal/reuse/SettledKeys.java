@@ -6,6 +6,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.claim.ValueText;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.data.PaddedValues;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;

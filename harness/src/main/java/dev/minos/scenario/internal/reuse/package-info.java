@@ -1,6 +1,6 @@
 /**
- * One running cluster for consecutive scenarios, and the keys and values that each stores on it. Start at
- * {@link WarmCluster}, {@link SharedCluster} and {@link Data}. Not API.
+ * One running cluster for consecutive scenarios, and the keys that each stores on it. Start at
+ * {@link WarmCluster} and {@link SharedCluster}. Not API.
  */
 @NullMarked
 package dev.minos.scenario.internal.reuse;

@@ -4,8 +4,8 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.reuse.Data;
-import dev.minos.scenario.internal.reuse.ValueLimits;
+import dev.minos.scenario.internal.data.Data;
+import dev.minos.scenario.internal.data.ValueLimits;
 import java.util.List;
 
 /**

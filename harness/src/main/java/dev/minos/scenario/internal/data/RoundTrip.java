@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.reuse;
+package dev.minos.scenario.internal.data;
 
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.client.ClientContext;

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.reuse;
+package dev.minos.scenario.internal.data;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.system.EventStream;
@@ -39,7 +39,7 @@ public final class PaddedValues extends ForwardingSystem {
         return size.pads() ? new PaddedValues(system, size) : system;
     }
 
-    static SystemClient of(SystemClient client, ValueSize size) {
+    public static SystemClient of(SystemClient client, ValueSize size) {
         return new SystemClient() {
             @Override
             public Reply execute(Request request) {

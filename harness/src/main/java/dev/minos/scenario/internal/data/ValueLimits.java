@@ -1,8 +1,8 @@
-package dev.minos.scenario.internal.reuse;
+package dev.minos.scenario.internal.data;
 
 import dev.minos.scenario.Workload;
-import dev.minos.scenario.internal.reuse.RoundTrip.Result;
-import dev.minos.scenario.internal.reuse.RoundTrip.Way;
+import dev.minos.scenario.internal.data.RoundTrip.Result;
+import dev.minos.scenario.internal.data.RoundTrip.Way;
 import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.reuse;
+package dev.minos.scenario.internal.data;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
