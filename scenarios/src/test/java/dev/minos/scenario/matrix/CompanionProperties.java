@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Evidence;
+import dev.minos.fault.Fault;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Plan;
 import dev.minos.fault.Trees;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
@@ -12,7 +18,9 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.Timing;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
@@ -23,9 +31,12 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.UnbreakableCluster;
 import dev.minos.testing.TakesLong;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -151,6 +163,58 @@ final class CompanionProperties {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFaultThatCannotBeInjectedCostsTheVerdictOnlyIfNoOtherTookEffect(boolean hasOther, @TempDir Path directory)
+            throws Exception {
+        Scenario episode = ScenarioBuilder.of(cell(RegisterWorkload.KIND).scenario(), draft -> {
+            draft.generated = true;
+            draft.schedule = List.of();
+            draft.timing = new Timing(
+                    Duration.ZERO, Timing.AS_PLANNED, draft.timing.quiet(), draft.timing.recoverWithin(), false);
+            draft.plan = new Plan(Stream.of("isolate n1", "isolate n2")
+                    .limit(hasOther ? 2 : 1)
+                    .map(line -> new Plan.Step(
+                            Duration.ZERO,
+                            Duration.ofMillis(50),
+                            Fault.parse(line),
+                            Plan.Start.THEN,
+                            null,
+                            new Plan.Until(60, Duration.ofSeconds(20))))
+                    .toList());
+        });
+        Store store = new Store();
+        store.takesFaults = true;
+        try (WarmCluster cluster = new WarmCluster(setup(store).withDrawnFaults(), directory)) {
+            for (RunResult result : run(cluster, List.of(episode, episode), directory.resolve("a"))) {
+                assertEquals(hasOther, result.conclusion() == Conclusion.EXPECTED, result.sentence());
+                assertEquals(!hasOther, result.sentence().contains("it is broken"), result.sentence());
+            }
+        }
+    }
+
+    private record Isolation(List<String> nodes, boolean works) implements Effect {
+        @Override
+        public void install() throws IOException {
+            if (!works) {
+                throw new IOException("it is broken");
+            }
+        }
+
+        @Override
+        public Evidence installed() {
+            return undone();
+        }
+
+        @Override
+        public void undo() {}
+
+        @Override
+        public Evidence undone() {
+            return new Evidence(true, new TreeMap<>());
+        }
+    }
+
     private static Scenario untilStopped() {
         return ScenarioFile.parse("long.yaml", """
                 name: long
@@ -194,8 +258,12 @@ final class CompanionProperties {
     }
 
     private static WarmCluster cluster(Store store, Path directory) {
+        return new WarmCluster(setup(store), directory);
+    }
+
+    private static ScenarioRun.Setup setup(Store store) {
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        return new WarmCluster(new ScenarioRun.Setup(1, null, "test", (scenario, home) -> store, silent), directory);
+        return new ScenarioRun.Setup(1, null, "test", (scenario, home) -> store, silent);
     }
 
     /** One correct store for all workloads, whose replies a test can alter. */
@@ -203,6 +271,7 @@ final class CompanionProperties {
         private volatile BiFunction<Request, Reply, Reply> alter = (request, reply) -> reply;
         private Duration lag = Duration.ofSeconds(30);
         private boolean isClosed;
+        private boolean takesFaults;
 
         Store() {
             super(new MatrixStore(cell(RegisterWorkload.KIND), 0));
@@ -225,6 +294,33 @@ final class CompanionProperties {
 
                 @Override
                 public void close() {}
+            };
+        }
+
+        @Override
+        public Cluster cluster() {
+            if (!takesFaults) {
+                return super.cluster();
+            }
+            return new UnbreakableCluster(nodes(), "it is simulated") {
+                /** One that is alive, and to which nothing has happened. */
+                @Override
+                public NodeProcess process(String node) {
+                    return (NodeProcess) Proxy.newProxyInstance(
+                            NodeProcess.class.getClassLoader(),
+                            new Class<?>[] {NodeProcess.class},
+                            (proxy, method, arguments) -> switch (method.getName()) {
+                                case "isAlive" -> true;
+                                case "pid" -> 1L;
+                                case "log" -> Path.of("/dev/null");
+                                default -> false;
+                            });
+                }
+
+                @Override
+                public Effect effect(Fault fault) {
+                    return new Isolation(List.of("n2"), fault.line().contains("n2"));
+                }
             };
         }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -18,7 +19,9 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
@@ -27,17 +30,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.jspecify.annotations.Nullable;
+import net.jqwik.api.ShrinkingMode;
 
 /** Runs the real scheduler and generator, in one job, on simulated stores. */
 final class CoverageProperties {
@@ -85,21 +91,15 @@ final class CoverageProperties {
     }
 
     private static List<Ran> search(SimulatedStore store, long seed, Predicate<List<Ran>> isOver) throws IOException {
-        Episodes episodes = new Episodes(store, scope(store), seed, new SearchRecord());
+        return search(store, new Episodes(store, scope(store), seed, new SearchRecord()), isOver);
+    }
+
+    private static List<Ran> search(SimulatedStore store, Episodes episodes, Predicate<List<Ran>> isOver)
+            throws IOException {
         ClusterUse use = new ClusterUse(true);
         episodes.started(
                 use,
-                new UnbreakableCluster(List.of("n1"), "it is simulated") {
-                    @Override
-                    public @Nullable String leader() {
-                        return null;
-                    }
-
-                    @Override
-                    public boolean isUp(String node) {
-                        return true;
-                    }
-                },
+                new UnbreakableCluster(List.of("n1"), "it is simulated"),
                 Duration.ofMillis(2 * store.restartMillis));
         Path directory = Files.createTempDirectory("minos-coverage");
         List<Ran> all = new ArrayList<>();
@@ -231,6 +231,56 @@ final class CoverageProperties {
                     isOwed = latent.contains(kind) || (isOwed && !kind.impact().restartsNodes());
                 }
                 assertFalse(isOwed, ran.episode().fitted().plan().lines()::toString);
+            }
+        }
+    }
+
+    @Property(tries = 2)
+    void onlyAFailureWithAPowerLossTurnsWritebackOn(@ForAll long seed) throws IOException {
+        SimulatedStore store = SimulatedStore.SHARDS;
+        Episodes episodes = new Episodes(store, scope(store), seed, new SearchRecord());
+        List<Ran> first = search(store, episodes, all -> all.size() == 25);
+        for (boolean losesPower : List.of(false, true)) {
+            Episodes.Next failed = first.stream()
+                    .map(Ran::episode)
+                    .filter(one -> one.fitted().faults().stream().anyMatch(PowerFault.class::isInstance) == losesPower)
+                    .findFirst()
+                    .orElseThrow();
+            episodes.failed(new ClusterUse(false), failed, false);
+            search(store, episodes, all -> all.size() == 5).stream()
+                    .flatMap(ran -> ran.scenarios().stream())
+                    .forEach(part -> assertEquals(losesPower, part.timing().writeback()));
+        }
+    }
+
+    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
+    void aNarrowSearchKeepsToItsNodesFaultsAndWorkloads(
+            @ForAll SimulatedStore store, @ForAll FaultFamily family, @ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        SearchedSystem sized = store.on(1 + random.nextInt(5));
+        Map<String, WorkloadSource> workloads =
+                new LinkedHashMap<>(scope(store).repertoire().workloads());
+        List<String> names = new ArrayList<>(workloads.keySet());
+        Collections.shuffle(names, random);
+        workloads.keySet().retainAll(names.subList(0, 1 + random.nextInt(3)));
+        Map<FaultFamily, String> excluded = new EnumMap<>(FaultFamily.class);
+        boolean isOnly = random.nextBoolean();
+        Stream.of(FaultFamily.values())
+                .filter(other -> (other == family) != isOnly)
+                .forEach(other -> excluded.put(other, ""));
+        Scope scope = new Scope(sized, new Scope.Wish(workloads, excluded, false));
+
+        for (Ran ran : search(store, new Episodes(sized, scope, seed, new SearchRecord()), all -> all.size() == 20)) {
+            for (Scenario part : ran.scenarios()) {
+                String what = part.nodes() + " nodes: " + part.plan().lines();
+                assertEquals(sized.sizes(), List.of(part.nodes()));
+                assertTrue(workloads.containsKey(part.workload().kind().word()), what);
+                assertTrue(
+                        part.faults().stream()
+                                .map(fault -> FaultKind.nameOf(fault.line()))
+                                .allMatch(scope.entry().faults()::contains),
+                        what);
+                assertTrue(ran.scenarios().size() == 1 || WarmCluster.canAccompany(part), what);
             }
         }
     }

@@ -26,6 +26,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +61,15 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
         this.restartMillis = restartMillis;
         capabilities = Stream.concat(promises.restrictions().stream(), Stream.of(others))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The same with a fixed number of nodes. A proxy, because an enum cannot be extended. */
+    SearchedSystem on(int nodes) {
+        return (SearchedSystem) Proxy.newProxyInstance(
+                SearchedSystem.class.getClassLoader(),
+                new Class<?>[] {SearchedSystem.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("sizes") ? List.of(nodes) : method.invoke(this, arguments));
     }
 
     boolean isLight() {

@@ -21,17 +21,32 @@ public final class Coverage {
     private final Map<String, Map<String, Long>> onOneNode = new TreeMap<>();
     private final List<Entry.Scope> scopes;
     private boolean hasClusters;
+    private long millis;
 
     /** @param scopes what could be tried; the list may still change */
     Coverage(List<Entry.Scope> scopes) {
         this.scopes = scopes;
     }
 
+    /** A continued search turns to the pairs that are left, so those of the earlier invocations count too. */
+    void include(Coverage earlier) {
+        hasClusters |= earlier.hasClusters;
+        millis += earlier.millis;
+        earlier.met()
+                .forEach((workload, families) ->
+                        families.forEach((family, count) -> row(earlier.hasClusters ? onClusters : onOneNode, workload)
+                                .merge(family, count, Long::sum)));
+    }
+
+    private static Map<String, Long> row(Map<String, Map<String, Long>> table, String workload) {
+        return table.computeIfAbsent(workload, unused -> new TreeMap<>());
+    }
+
     void add(Entry.Episode episode) {
+        millis += episode.millis();
         hasClusters |= episode.nodes() > 1;
         for (String workload : episode.tested()) {
-            Map<String, Long> row =
-                    (episode.nodes() > 1 ? onClusters : onOneNode).computeIfAbsent(workload, unused -> new TreeMap<>());
+            Map<String, Long> row = row(episode.nodes() > 1 ? onClusters : onOneNode, workload);
             families(episode).forEach(family -> row.merge(family, 1L, Long::sum));
         }
     }
@@ -76,12 +91,8 @@ public final class Coverage {
         return all;
     }
 
-    /**
-     * A line with the main pairs that never met; none if all have met.
-     *
-     * @param millis the time in episodes so far
-     */
-    List<String> gaps(long millis) {
+    /** A line with the main pairs that never met; none if all have met. */
+    List<String> gaps() {
         Map<String, List<String>> lacking = neverMet();
         int missing = lacking.values().stream().mapToInt(List::size).sum();
         int all = workloads().size() * families().size();

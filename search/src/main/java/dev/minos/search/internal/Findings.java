@@ -117,6 +117,21 @@ final class Findings {
         return record(finding, kind, symptoms);
     }
 
+    /**
+     * Keeps the runs of a finding's other workloads that failed in a way that no finding explains. The cause is usually the
+     * same, so they are not findings of their own.
+     */
+    void keepBeside(List<Judged> others, long number) throws IOException {
+        for (Judged other : others) {
+            FailureKind kind = unexplained(other.symptoms());
+            if (kind != null) {
+                RunResult run = other.result();
+                Path kept = Path.of(directory.kept(number) + "-" + (other.all().indexOf(run) + 1));
+                told.accept("also     " + kind.description() + ": " + Files.move(run.directory(), kept));
+            }
+        }
+    }
+
     private Entry.Finding record(Entry.Finding finding, FailureKind kind, List<FailureKind> symptoms)
             throws IOException {
         seen.add(kind, symptoms);

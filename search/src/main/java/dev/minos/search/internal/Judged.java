@@ -56,6 +56,17 @@ record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List
                 .toList();
     }
 
+    /** The other workloads that have failed too. */
+    List<Judged> otherFailures() throws IOException {
+        List<Judged> others = new ArrayList<>();
+        for (RunResult other : all) {
+            if (!other.equals(result)) {
+                others.add(new Judged(episode, all, other, symptoms(episode, other)));
+            }
+        }
+        return others.stream().filter(Judged::hasFailed).toList();
+    }
+
     boolean hasFailed() {
         return !symptoms.isEmpty();
     }

@@ -9,6 +9,7 @@ import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.failure.Hazards;
@@ -19,10 +20,12 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.ValueSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +44,13 @@ import org.jspecify.annotations.Nullable;
 
 /** What a search can try on one system and machine, and why it cannot try the rest. Safe for use by many threads. */
 public final class Scope {
+    /** Among what is omitted, for a store whose registers have no strict expectation. */
+    public static final String NOT_LINEARIZABLE =
+            "linearizability: no read mode claims it, so the search checks what the"
+                    + " store does promise, and looks for crashes, invented values and replicas that differ";
+
+    private final boolean hasOnlyWeakReads;
+    private final boolean padsValues;
     private static final int MOST_FAILURES = 3;
 
     private final SearchedSystem system;
@@ -82,6 +92,15 @@ public final class Scope {
             throw new SearchedSystem.UnfitException(
                     "Nothing to search: " + omitted.keySet().iterator().next() + ".");
         }
+        WorkloadSource registers = workloads.get(WorkloadSource.REGISTERS);
+        hasOnlyWeakReads = registers != null
+                && Workloads.mayVary(sample(registers, sizes.get(0)))
+                && system.fitted(sample(registers, sizes.get(0))).expectations().values().stream()
+                        .noneMatch(Expectation::isStrict);
+        padsValues = workloads.values().stream()
+                .map(source -> sample(source, sizes.get(0)))
+                .anyMatch(one -> Workloads.mayVary(one)
+                        && one.workload().kind().settingKeys().contains(ValueSize.KEY));
         Scenario clients = sample(workloads.values().iterator().next(), largest);
         List<FaultTemplate> faults = new ArrayList<>();
         for (FaultTemplate template : FaultFamily.allTemplates()) {
@@ -131,6 +150,11 @@ public final class Scope {
             throw new SearchedSystem.UnfitException(
                     "--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
         }
+    }
+
+    /** Whether the search chooses the size of any workload's values. */
+    boolean padsValues() {
+        return padsValues;
     }
 
     private boolean hasCrashPoints() {
@@ -294,7 +318,7 @@ public final class Scope {
         if (crashRules().isStrict() && faults.contains(FaultKind.UNSYNC_DROP.verb())) {
             faults.add(FaultFamily.STRICT_DISK.text());
         }
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(hasOnlyWeakReads ? List.of(NOT_LINEARIZABLE) : List.of());
         Set<String> named = new HashSet<>(faults);
         omitted.forEach((reason, names) -> {
             String missing =

@@ -22,6 +22,7 @@ import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -269,11 +270,13 @@ public final class Search {
     /** Once, on a cluster that is then replaced: a store may log errors about the values that it refuses. */
     private void findValueLimits(Job job) throws IOException, InterruptedException {
         SystemUnderTest system = job.healthy;
-        if (!knowsValues && system != null && !scope.repertoire().carriesMessages()) {
+        if (!knowsValues && system != null && scope.padsValues()) {
             knowsValues = true;
-            ValueLimits limits = ValueLimits.find(system);
+            ValueLimits limits;
+            try (Closeable cluster = job.warm::discard) {
+                limits = ValueLimits.find(system);
+            }
             episodes.padWithin(limits);
-            job.warm.discard();
             int most = limits.bytes().values().stream().reduce(0, Math::max);
             listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
                     + " were accepted; episodes keep within that");
@@ -312,6 +315,7 @@ public final class Search {
         episodes.failed(job.use, next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
+            findings.keepBeside(judged.otherFailures(), number);
             directory.writePage();
             if (settings.stopsAtFinding()) {
                 jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());

@@ -44,6 +44,7 @@ public final class SearchDirectory implements AutoCloseable {
         Files.createDirectories(path);
         tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
         earlier = SearchRecord.read(List.of(path));
+        own.coverage().include(earlier.coverage());
         List<String> running = removeAbandonedWork();
         List<String> continued = earlier.shards().latest().stream()
                 .filter(old -> old.isContinuedBy(start.shard()))
@@ -115,7 +116,7 @@ public final class SearchDirectory implements AutoCloseable {
         return earlier;
     }
 
-    /** What this one has recorded. */
+    /** What this one has recorded. Only its coverage includes the earlier ones. */
     public SearchRecord own() {
         return own;
     }

@@ -199,7 +199,9 @@ public record SearchPage(SearchRecord search, Path home) {
     private Markup pairs() {
         Coverage coverage = search.coverage();
         Map<String, Map<String, Long>> rows = new LinkedHashMap<>();
-        coverage.workloads().forEach(name -> rows.put(name, coverage.met().getOrDefault(name, Map.of())));
+        if (!coverage.families().isEmpty()) {
+            coverage.workloads().forEach(name -> rows.put(name, coverage.met().getOrDefault(name, Map.of())));
+        }
         return table(
                 "pairs",
                 "Workloads against faults",

@@ -230,7 +230,7 @@ public final class SearchRecord {
 
     /** A line with the main pairs of a workload and a fault family that are untested; none if there is no such pair. */
     public List<String> neverMet() {
-        return coverage.gaps(millis);
+        return coverage.gaps();
     }
 
     public Coverage coverage() {

@@ -16,6 +16,11 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.generate.Flow;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -24,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +59,64 @@ final class FindingsTest {
                 told.stream().map(line -> line.substring(0, line.indexOf(':'))).toList());
     }
 
+    @Test
+    void aNewFailureSpeaksForAnEpisodeBeforeAKnownOneAndAnyFailureBeforeAPass(@TempDir Path out) throws Exception {
+        RunResult unknown = result(out.resolve("u"), Conclusion.UNKNOWN, Cause.INCONCLUSIVE);
+        RunResult passed = result(out.resolve("p"), Conclusion.EXPECTED, Cause.NONE);
+        RunResult known = violatedIn("known", out);
+        RunResult fresh = violatedIn("fresh", out);
+
+        assertEquals(fresh, judged(passed, known, fresh).result());
+        assertEquals(fresh, judged(fresh, known, unknown).result());
+        assertEquals(known, judged(unknown, passed, known).result());
+        Entry.Episode entry = judged(unknown, passed)
+                .entry(
+                        Duration.ZERO,
+                        new RunEvents(List.of(), List.of(), Set.of()),
+                        new CrashRecord(List.of(), List.of()),
+                        null,
+                        "");
+        assertEquals(List.of("p"), entry.tested());
+    }
+
+    @Test
+    void aSecondFailureOfAnEpisodeIsKept(@TempDir Path out) throws Exception {
+        try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
+            List<String> told = new ArrayList<>();
+            Judged judged = judged(violatedIn("first", out), violatedIn("second", out));
+            new Findings(directory, withoutClusters(), told::add).keepBeside(judged.otherFailures(), 7);
+
+            Path kept = Path.of(directory.kept(7) + "-2");
+            assertEquals(List.of("also     linearizability violation in second reads: " + kept), told);
+            assertTrue(Files.exists(kept.resolve("verdict.json")));
+        }
+    }
+
+    /** Each workload is named after its directory. */
+    private static Judged judged(RunResult... results) throws IOException {
+        List<RunResult> all = List.of(results);
+        List<Generator.Part> parts = all.stream()
+                .map(one -> new Generator.Part(one.directory().getFileName().toString(), one.scenario(), 0))
+                .toList();
+        Generator.Episode drawn = new Generator.Episode(1, new Strategy.Draft(Flow.USUAL, List.of()), parts, List.of());
+        Episodes.Next next = new Episodes.Next(
+                Episodes.Kind.SCHEDULED,
+                null,
+                drawn,
+                all.stream().map(RunResult::scenario).toList(),
+                List.of());
+        return Judged.of(next, all, symptoms -> !symptoms.get(0).key().startsWith("known"));
+    }
+
+    private static RunResult violatedIn(String mode, Path out) throws IOException {
+        Path run = Files.createDirectory(out.resolve(mode));
+        Files.writeString(run.resolve("run.json"), "{}");
+        Files.writeString(run.resolve("verdict.json"), """
+                {"outcome":"violated","modes":{"%s":{"verdict":"violated","expectation":"linearizable","met":false}}}
+                """.formatted(mode));
+        return violated(run);
+    }
+
     private static ScenarioRun.Setup withoutClusters() {
         ScenarioRun.Systems systems = (scenario, run) -> {
             throw new IOException("no cluster");
@@ -62,6 +126,10 @@ final class FindingsTest {
     }
 
     private static RunResult violated(Path run) {
+        return result(run, Conclusion.VIOLATED, Cause.ANOMALY);
+    }
+
+    private static RunResult result(Path run, Conclusion conclusion, Cause cause) {
         Scenario scenario = ScenarioFile.parse("episode.yaml", """
                 name: episode
                 description: A test.
@@ -74,7 +142,7 @@ final class FindingsTest {
         return new RunResult(
                 scenario,
                 run,
-                Conclusion.VIOLATED,
+                conclusion,
                 "A read was stale.",
                 1,
                 List.of(),
@@ -84,7 +152,7 @@ final class FindingsTest {
                 LostWrites.NONE,
                 List.of(),
                 RunConditions.NONE,
-                Cause.ANOMALY,
+                cause,
                 Observations.NONE);
     }
 }

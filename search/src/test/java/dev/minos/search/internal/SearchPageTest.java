@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +72,44 @@ final class SearchPageTest {
         assertTrue(text.contains("never ran to a verdict: slow, kill, disk-full."), text);
         assertTrue(text.contains("1 of 2 steps struck"), text);
         assertTrue(text.contains("step slow-fsync create &lt;a&gt; never fsync at start 2"), text);
+    }
+
+    private static final String PAIRS = """
+            {"scope":{"workloads":["registers","bank"],"faults":["pause","kill"],"events":[],"omitted":[]}}
+            """;
+
+    private static String episode(int nodes, String conclusion, String fault, String companions) {
+        return """
+                {"episode":{"workload":"registers","nodes":%d,"plan":[],"choices":[],"conclusion":"%s","reason":"",\
+                "events":[],"finding":"","millis":20000,"situations":["%s"],"companions":%s}}
+                """.formatted(nodes, conclusion, fault, companions);
+    }
+
+    @Test
+    void aPairCountsOnlyWithAVerdictOnAFullCluster() throws IOException {
+        String text = page(PAIRS
+                        + episode(3, "expected", "pause", "[\"bank\"]")
+                        + episode(3, "expected", "kill", "null")
+                        + episode(3, "unknown", "kill", "[\"bank\"]")
+                        + episode(1, "expected", "kill", "[\"bank\"]"))
+                .replaceAll("(<[^>]*>|\\s)+", " ");
+        assertTrue(text.contains("workload kill pause registers 1 1 bank never 1"), text);
+        assertTrue(
+                text.contains("1 of 4 pairs of a workload and a fault family never met, such as bank with kill."
+                        + " They need about 1 more minute;"),
+                text);
+    }
+
+    @Test
+    void aContinuedSearchNamesOnlyThePairsThatAreLeft() throws IOException {
+        Path earlier = Files.createDirectory(search.resolve("search-store"));
+        Files.writeString(Journal.create(earlier, "a").file(), PAIRS + episode(3, "expected", "kill", "[]"));
+        try (SearchDirectory next = new SearchDirectory(search, new Entry.Start("store", "minos search", 1, "1/1"))) {
+            next.add(Entry.of(new Entry.Scope(
+                    List.of("registers"), List.of("kill", "pause"), List.of(), List.of(), false, false, false)));
+            assertEquals(
+                    Map.of("registers", List.of("pause")), next.own().coverage().neverMet());
+        }
     }
 
     private String page(String journal) throws IOException {

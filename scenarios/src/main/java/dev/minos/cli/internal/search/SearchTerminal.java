@@ -4,6 +4,7 @@ import dev.minos.cli.internal.support.Terminal;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.Scope;
 import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchRecord;
 import java.io.PrintWriter;
@@ -47,7 +48,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         line("clients  " + String.join(", ", scope.workloads()));
         line("faults   " + (scope.faults().isEmpty() ? "none" : String.join(", ", scope.faults())));
         scope.omitted().stream()
-                .filter(omitted -> omitted.contains("--hold-to"))
+                .filter(omitted -> omitted.contains("--hold-to") || omitted.equals(Scope.NOT_LINEARIZABLE))
                 .forEach(omitted -> line("left out " + omitted));
     }
 

@@ -70,7 +70,6 @@ public final class Combinations implements Strategy {
     }
 
     Draft draw(Stage stage, int rounds) {
-
         List<Plan.Step> steps = new ArrayList<>();
         for (int round = 0; round < rounds && !stage.anytimeFaults().isEmpty(); round++) {
             When start = When.then(round == 0 ? 0 : stage.speed().margin().toMillis());

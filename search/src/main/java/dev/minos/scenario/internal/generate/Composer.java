@@ -54,8 +54,29 @@ record Composer(Stage stage) {
                         FaultTemplate::verb,
                         fault -> fault.needs().isEmpty() ? 1 : 3);
         List<Plan.Step> steps = new ArrayList<>(draft.steps());
-        steps.add(stage.afterWrites(stage.choices().between(50, 400)).inject(stage.aim(crash, "all"), 1));
+        steps.add(stage.afterWrites(overhang(steps), stage.choices().between(50, 400))
+                .inject(stage.aim(crash, "all"), 1));
         return new Strategy.Draft(draft.flow(), steps);
+    }
+
+    /** The milliseconds by which a latent fault outlasts the last step, if no step has to wait for an event. */
+    static long overhang(List<Plan.Step> steps) {
+        long start = 0;
+        long end = 0;
+        long latentEnd = 0;
+        // Of the latest steps that run with each other, which the next one may still end early.
+        long groupEnd = 0;
+        for (Plan.Step step : steps) {
+            if (step.start() != Plan.Start.WITH) {
+                latentEnd = Math.max(latentEnd, step.start() == Plan.Start.INSTEAD ? 0 : groupEnd);
+                groupEnd = 0;
+            }
+            start = step.at().toMillis()
+                    + (step.start() == Plan.Start.AT ? 0 : step.start() == Plan.Start.THEN ? end : start);
+            end = start + step.hold().toMillis();
+            groupEnd = Math.max(groupEnd, LATENT.contains(FaultKind.of(step.fault())) ? end : 0);
+        }
+        return Math.max(0, Math.max(latentEnd, groupEnd) - end);
     }
 
     /** @param isAlone whether no other workload shares the processors */

@@ -81,7 +81,7 @@ public final class Outages implements Strategy {
 
     private static void round(Stage stage, FaultTemplate crash, Victims victims, List<Plan.Step> steps) {
         Choices choices = stage.choices();
-        When when = stage.afterWrites(choices.between(50, 300));
+        When when = stage.afterWrites(0, choices.between(50, 300));
         String one = when.trigger() == null ? choices.any(stage.nodes()) : Alias.IT;
         String target = switch (victims) {
             case ALL -> "all";

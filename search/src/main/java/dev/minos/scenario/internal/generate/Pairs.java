@@ -110,7 +110,7 @@ public final class Pairs {
         chosen.stream()
                 .filter(sociable.negate())
                 .findFirst()
-                .filter(alone -> need.applyAsInt(alone) > 0 || chosen.size() == 1)
+                .filter(alone -> need.applyAsInt(alone) > 0 || chosen.stream().noneMatch(sociable))
                 .ifPresentOrElse(alone -> chosen.retainAll(List.of(alone)), () -> chosen.removeIf(sociable.negate()));
         chosen.forEach(name -> families.forEach(family -> attempts.merge(List.of(name, family), 1, Integer::sum)));
         return chosen;

@@ -66,7 +66,6 @@ public final class SingleFaults implements Strategy {
 
     @Override
     public double share(Stage stage) {
-
         return hasUntried(stage)
                 ? (stage.speed().isLight() ? 0.45 : 0.25)
                 : lacking(stage, stage.anytimeFaults()).isEmpty() ? 0 : 0.2;

@@ -76,11 +76,11 @@ public record Stage(
                 + (repertoire.reportsLeader() ? speed.election().toMillis() : 0);
     }
 
-    /** After the step before, once the store has taken writes again for so long. */
-    When afterWrites(long millis) {
+    /** After the step before and a pause, once the store has taken writes again for so long. */
+    When afterWrites(long pause, long millis) {
         return repertoire.events().contains(Trigger.Event.WRITE)
-                ? When.then(0).on(Trigger.Event.WRITE, millis, 3_000 + 2 * serving() + 2 * failover())
-                : When.then(serving() + millis);
+                ? When.then(pause).on(Trigger.Event.WRITE, millis, 3_000 + 2 * serving() + 2 * failover())
+                : When.then(pause + serving() + millis);
     }
 
     /** Those of a kill, a power failure and a stop that the search may use on one node, and the store survives on all. */

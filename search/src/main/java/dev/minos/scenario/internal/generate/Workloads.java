@@ -56,7 +56,6 @@ public final class Workloads {
         Workload usual = builtIn.workload();
         boolean isTransactional = usual.kind().needs().contains(Capability.TRANSACTIONS);
         // Transactions show anomalies only when they conflict.
-
         double factor = isTransactional ? choices.any(List.of(1.5, 3.0)) : choices.any(List.of(0.5, 1.0));
         Scenario varied = with(builtIn, timeout(failover, choices), scaled(usual.groups(), factor));
         return of(nodes, varied.workload(), builtIn.expectations());
@@ -84,7 +83,7 @@ public final class Workloads {
     }
 
     /** The clients of a user's scenario stay as they are, and those of a Maelstrom program as their source drew them. */
-    static boolean mayVary(Scenario clients) {
+    public static boolean mayVary(Scenario clients) {
         return clients.description().equals(DESCRIPTION)
                 && !clients.workload().kind().word().equals(MaelstromTasks.WORKLOAD);
     }

@@ -166,4 +166,13 @@ final class StrategiesTest {
         assertEquals(Fault.parse("disk-full follower-1").line(), attempts.get(1).get(0));
         assertEquals(2, attempts.get(1).size(), "only the restart follows it");
     }
+
+    @Test
+    void theClosingRestartWaitsForALatentFaultThatOutlastsTheLastStep() {
+        Plan.Step stop = When.then(0).inject(Fault.parse("stop n1"), 2_000);
+        Fault pause = Fault.parse("pause n2");
+        assertEquals(1_600, Composer.overhang(List.of(stop, When.with(100).inject(pause, 300))));
+        assertEquals(0, Composer.overhang(List.of(stop, When.instead(100).inject(pause, 300))));
+        assertEquals(0, Composer.overhang(List.of(stop, When.then(100).inject(pause, 300))));
+    }
 }
