@@ -75,7 +75,11 @@ public final class Pairs {
         List<Kind> kinds =
                 all.stream().map(Kind::of).distinct().sorted().collect(Collectors.toCollection(ArrayList::new));
         // Faults with exact timing are costly, so there one workload stands for its kind.
-        boolean isDue = draft.flow() == Flow.USUAL
+        // But single faults cannot make up for a crash point later.
+        boolean isForAll = draft.flow() == Flow.USUAL
+                || (families.contains(CRASH_POINT)
+                        && all.stream().anyMatch(name -> Kind.of(name) == Kind.OTHER && need(name, CRASH_POINT) > 0));
+        boolean isDue = isForAll
                 ? all.stream().anyMatch(name -> need.applyAsInt(name) > 0)
                 : kinds.stream()
                         .anyMatch(kind -> all.stream()
@@ -100,10 +104,8 @@ public final class Pairs {
             List<String> names = new ArrayList<>(
                     all.stream().filter(name -> Kind.of(name) == kind).toList());
             chosen.add(take(names, need, choices));
-            if (kind == Kind.OTHER
-                    && draft.flow() == Flow.USUAL
-                    && names.stream().anyMatch(name -> need.applyAsInt(name) > 0)) {
-                // There are many of these, and such faults need no exact timing.
+            if (kind == Kind.OTHER && isForAll && names.stream().anyMatch(name -> need.applyAsInt(name) > 0)) {
+                // There are many of these.
                 chosen.add(take(names, need, choices));
             }
         }
