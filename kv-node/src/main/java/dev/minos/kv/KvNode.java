@@ -116,9 +116,9 @@ public final class KvNode implements AutoCloseable {
             Peer self = config.self();
             PeerHttp peers;
             try {
-                String secret = config.security().secret();
-                peers = new PeerHttp(config.security().tls(), secret, executor);
-                tokens = config.security().openTokens(secret);
+                tokens = config.security().openTokens();
+                peers = new PeerHttp(
+                        executor, config.security().tls(), tokens == null ? () -> null : tokens::nodeToken);
             } catch (IllegalArgumentException e) {
                 throw new StartException(ExitCode.DATA, String.valueOf(e.getMessage()), e);
             }

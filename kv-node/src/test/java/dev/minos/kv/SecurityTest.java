@@ -103,13 +103,16 @@ final class SecurityTest {
     @Test
     void aNodeTokenIsOneLongWord() throws IOException {
         Path secret = directory.resolve("secret");
-        for (String bad : new String[] {"", "short", "a word and another one which is long"}) {
+        for (String bad :
+                new String[] {"", "short", "0123456789abcdefghij\nshort", "a word and another one which is long"}) {
             Files.writeString(secret, bad);
             Security security = new Security(null, directory.resolve("tokens"), secret, false);
-            IllegalArgumentException e = assertThrows(IllegalArgumentException.class, security::secret);
+            IllegalArgumentException e = assertThrows(IllegalArgumentException.class, security::secrets);
             assertTrue(String.valueOf(e.getMessage()).startsWith("--node-token " + secret), e.getMessage());
         }
-        Files.writeString(secret, "0123456789abcdefghij\n");
-        assertEquals("0123456789abcdefghij", new Security(null, directory.resolve("tokens"), secret, false).secret());
+        Files.writeString(secret, "0123456789abcdefghij\r\n\n abcdefghij0123456789\n");
+        assertEquals(
+                List.of("0123456789abcdefghij", "abcdefghij0123456789"),
+                new Security(null, directory.resolve("tokens"), secret, false).secrets());
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,17 @@ public final class PeerHttp {
     private static final String ALLOWED = "-._~:/?@!$&'()*+,;=%";
 
     private final @Nullable Tls tls;
-    private final @Nullable String token;
+    private final Supplier<@Nullable String> token;
     private final Executor executor;
     private final PeerCalls calls;
     private @Nullable HttpClient client;
 
     public PeerHttp(@Nullable Tls tls, @Nullable String token, Executor executor) {
+        this(executor, tls, () -> token);
+    }
+
+    /** The same with a token that can change. */
+    public PeerHttp(Executor executor, @Nullable Tls tls, Supplier<@Nullable String> token) {
         this.tls = tls;
         this.token = token;
         this.executor = executor;
@@ -60,7 +66,8 @@ public final class PeerHttp {
     /** A request with this node's own credentials. */
     public HttpRequest.Builder request(String address, String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri(address, path));
-        return token == null ? request : request.header("Authorization", "Bearer " + token);
+        String secret = token.get();
+        return secret == null ? request : request.header("Authorization", "Bearer " + secret);
     }
 
     /** The same with an object as its body. */

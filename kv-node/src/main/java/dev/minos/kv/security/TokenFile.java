@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -40,7 +42,7 @@ final class TokenFile {
             throw new IllegalArgumentException("--tokens " + file + " cannot be read: " + e, e);
         }
         List<Line> lines = new ArrayList<>();
-        Set<String> names = new HashSet<>();
+        Map<String, List<String>> rightsByName = new HashMap<>();
         Set<String> hashes = new HashSet<>();
         for (int i = 0; i < texts.size(); i++) {
             String text = BLANK_ENDS.matcher(texts.get(i)).replaceAll("");
@@ -48,10 +50,13 @@ final class TokenFile {
                 continue;
             }
             String at = file + ":" + (i + 1) + ": ";
-            Line line = line(at, text.split("\\s+", -1));
-            if (!names.add(line.grant().name())) {
-                throw new IllegalArgumentException(
-                        at + "the name " + line.grant().name() + " is already used on an earlier line");
+            String[] words = text.split("\\s+", -1);
+            Line line = line(at, words);
+            List<String> rights = List.of(words).subList(2, words.length);
+            // Tokens of one name share its leases, so different rights would be two owners mixed up.
+            if (!rightsByName.computeIfAbsent(words[0], name -> rights).equals(rights)) {
+                throw new IllegalArgumentException(at + "the name "
+                        + line.grant().name() + " is already used on an earlier line, with other scopes or prefixes");
             }
             if (!hashes.add(HexFormat.of().formatHex(line.hash()))) {
                 throw new IllegalArgumentException(at + "the same token already has a grant on an earlier line");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,11 +29,13 @@ public final class Tokens implements AutoCloseable {
     private static final int TOKEN_BYTES = 32;
 
     private final Path file;
-    private final @Nullable String nodeToken;
+    private final @Nullable Path nodeFile;
+    private final Supplier<List<String>> nodeTokens;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("minos-tokens"));
     private volatile List<TokenFile.Line> lines;
     private volatile Runnable changed = () -> {};
+    private volatile @Nullable String nodeToken;
     private String seen;
     private String before;
 
@@ -41,20 +44,31 @@ public final class Tokens implements AutoCloseable {
      * @throws IllegalArgumentException with file and line, in one sentence
      */
     public Tokens(Path file, @Nullable String nodeToken) {
+        this(file, null, () -> nodeToken == null ? List.of() : List.of(nodeToken));
+    }
+
+    /** The same with node tokens that are read again whenever {@code nodeFile} changes. All of them are accepted. */
+    public Tokens(Path file, @Nullable Path nodeFile, Supplier<List<String>> nodeTokens) {
         this.file = file;
-        this.nodeToken = nodeToken;
+        this.nodeFile = nodeFile;
+        this.nodeTokens = nodeTokens;
         this.seen = version();
         this.before = seen;
-        this.lines = accepted();
+        this.lines = load();
         timer.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
     }
 
-    private List<TokenFile.Line> accepted() {
+    private List<TokenFile.Line> load() {
         List<TokenFile.Line> accepted = new ArrayList<>(TokenFile.read(file));
-        if (nodeToken != null) {
-            accepted.add(new TokenFile.Line(hash(nodeToken), Grant.NODE));
-        }
+        List<String> secrets = nodeTokens.get();
+        secrets.forEach(secret -> accepted.add(new TokenFile.Line(hash(secret), Grant.NODE)));
+        nodeToken = secrets.isEmpty() ? null : secrets.get(0);
         return List.copyOf(accepted);
+    }
+
+    /** The first node token, which this node sends to the others; null if there is none. */
+    public @Nullable String nodeToken() {
+        return nodeToken;
     }
 
     /** What a token allows, null when it is unknown. All lines are compared, each in constant time. */
@@ -84,7 +98,7 @@ public final class Tokens implements AutoCloseable {
         }
         seen = now;
         try {
-            lines = accepted();
+            lines = load();
             log.atInfo()
                     .addKeyValue("file", file)
                     .addKeyValue("tokens", lines.size())
@@ -98,6 +112,10 @@ public final class Tokens implements AutoCloseable {
     }
 
     private String version() {
+        return version(file) + (nodeFile == null ? "" : " " + version(nodeFile));
+    }
+
+    private static String version(Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             return attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();

@@ -74,4 +74,12 @@ final class TokenFileTest {
         assertTrue(grant.covers(", x".getBytes(StandardCharsets.UTF_8)));
         assertFalse(grant.covers("b/".getBytes(StandardCharsets.UTF_8)));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"write a/", "read", "read b/", "read a/,b/"})
+    void aNameMayHaveSeveralTokensWithTheSameRights(String otherRights) throws IOException {
+        String both = "app " + HASH + " read a/\napp " + "cd".repeat(32) + " ";
+        assertEquals(2, read(both + "read  a/").size());
+        assertLine2IsRefused(both + otherRights);
+    }
 }

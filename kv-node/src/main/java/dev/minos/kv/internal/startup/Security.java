@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -56,25 +57,31 @@ public record Security(
         return http != null && http.isLoopbackAddress();
     }
 
-    /** What this node shows to others; null without tokens. */
-    public @Nullable String secret() {
+    /** The node tokens, one on each line of their file; empty without a file. */
+    public List<String> secrets() {
         if (nodeToken == null) {
-            return null;
+            return List.of();
         }
-        String secret;
+        List<String> lines;
         try {
-            secret = Files.readString(nodeToken).strip();
+            lines = Files.readString(nodeToken).lines().map(String::strip).toList();
             if (isReadableByOthers(nodeToken)) {
                 log.atWarn().addKeyValue("file", nodeToken).log("this secret is readable by other users: chmod 600");
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("--node-token " + nodeToken + " cannot be read: " + e, e);
         }
-        if (secret.length() < LEAST_SECRET || !secret.matches("[\\x21-\\x7e]+")) {
-            throw new IllegalArgumentException("--node-token " + nodeToken + " must contain one word of at least "
-                    + LEAST_SECRET + " characters; 'minos node token --secret' generates one");
+        List<String> secrets = lines.stream().filter(line -> !line.isEmpty()).toList();
+        List<String> invalid = secrets.stream()
+                .filter(word -> word.length() < LEAST_SECRET || !word.matches("[\\x21-\\x7e]+"))
+                .toList();
+        if (secrets.isEmpty() || !invalid.isEmpty()) {
+            int line = invalid.isEmpty() ? 1 : lines.indexOf(invalid.get(0)) + 1;
+            throw new IllegalArgumentException(
+                    "--node-token " + nodeToken + ":" + line + ": a line must contain one word of at least "
+                            + LEAST_SECRET + " characters; 'minos node token --secret' generates one");
         }
-        return secret;
+        return secrets;
     }
 
     private static boolean isReadableByOthers(Path file) throws IOException {
@@ -86,7 +93,7 @@ public record Security(
         }
     }
 
-    public @Nullable Tokens openTokens(@Nullable String secret) {
-        return tokens == null ? null : new Tokens(tokens, secret);
+    public @Nullable Tokens openTokens() {
+        return tokens == null ? null : new Tokens(tokens, nodeToken, this::secrets);
     }
 }

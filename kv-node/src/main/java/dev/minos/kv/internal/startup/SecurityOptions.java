@@ -32,7 +32,8 @@ public final class SecurityOptions {
     @Option(
             names = "--node-token",
             paramLabel = "FILE",
-            description = "File with the secret that nodes use to authenticate to each other. Required with --tokens.")
+            description = "File with the secrets that nodes accept from each other, one on each line; the first is"
+                    + " sent. Reloaded when it changes. Required with --tokens.")
     private @Nullable Path nodeToken;
 
     @Option(

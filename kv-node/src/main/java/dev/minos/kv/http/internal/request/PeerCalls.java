@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,13 @@ public final class PeerCalls {
     private static final Executor THREADS = Executors.newCachedThreadPool(Daemons.named("minos-peer-call"));
 
     private final @Nullable SSLSocketFactory sockets;
-    private final @Nullable String token;
+    private final Supplier<@Nullable String> token;
 
     /** A response of any status. */
     @SuppressWarnings("ArrayRecordComponent") // Read once by the caller, never compared.
     public record Response(int status, byte[] body) {}
 
-    public PeerCalls(@Nullable Tls tls, @Nullable String token) {
+    public PeerCalls(@Nullable Tls tls, Supplier<@Nullable String> token) {
         this.sockets = tls == null ? null : tls.client().getSocketFactory();
         this.token = token;
     }
@@ -69,8 +70,9 @@ public final class PeerCalls {
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/json");
         headers.forEach(connection::setRequestProperty);
-        if (token != null) {
-            connection.setRequestProperty("Authorization", "Bearer " + token);
+        String secret = token.get();
+        if (secret != null) {
+            connection.setRequestProperty("Authorization", "Bearer " + secret);
         }
         return connection;
     }
