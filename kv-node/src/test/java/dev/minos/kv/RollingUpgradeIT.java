@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.fixture.TestNode;
+import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +42,16 @@ final class RollingUpgradeIT {
             start(cluster, previous);
             cluster.await("an identity", () -> !cluster.clusterId("n1").isEmpty());
             String identity = cluster.clusterId("n1");
+            String format = format(cluster, "n1");
             // Several at a time, so that members of the previous release apply entries that writes share.
-            List<Future<Integer>> written = Stream.of("/key/load/a", "/v1/kv/load/b", "/v1/kv/load/c", "/v1/kv/load/d")
+            List<Future<Integer>> written = Stream.of(
+                            "/key/load/a",
+                            "/v1/kv/load/b",
+                            "/v1/kv/load/c",
+                            "/v1/kv/load/d",
+                            "load/e",
+                            "load/f",
+                            "load/g")
                     .map(path -> writers.submit(() -> writeUntil(isDone, cluster, path)))
                     .toList();
             for (String id : cluster.ids()) {
@@ -50,7 +59,13 @@ final class RollingUpgradeIT {
                 upgrade(cluster, id);
                 cluster.makeLeader(id);
                 assertReplicasAgree(cluster, id);
+                if (!id.equals("n3")) {
+                    assertEquals(format, format(cluster, id));
+                }
             }
+            cluster.await("the newest format", () -> format(cluster, "n1").equals("" + BuildVersion.FORMAT));
+            assertReplicasAgree(cluster, "n3");
+            restart(cluster, "n1");
             isDone.set(true);
             int count = 0;
             for (Future<Integer> each : written) {
@@ -74,11 +89,22 @@ final class RollingUpgradeIT {
         }
     }
 
-    /** Returns the number of acknowledged writes, each of a new key. */
+    private static String format(TestCluster cluster, String id) {
+        return cluster.status(id).replaceAll("(?s).*\"format\":(\\d+).*", "$1");
+    }
+
+    /** Returns the number of acknowledged writes, each of a new key. A key in place of a path is written by transactions. */
     private static int writeUntil(AtomicBoolean isDone, TestCluster cluster, String path) {
         int count = 0;
         for (; !isDone.get(); count++) {
-            cluster.acknowledged("PUT", path + count, "1");
+            if (path.startsWith("/")) {
+                cluster.acknowledged("PUT", path + count, "1");
+            } else {
+                cluster.acknowledged(
+                        "POST",
+                        "/txn",
+                        "{\"success\":[{\"op\":\"put\",\"key\":\"" + path + count + "\",\"value\":\"1\"}]}");
+            }
         }
         return count;
     }
@@ -201,7 +227,7 @@ final class RollingUpgradeIT {
             cluster.node("n3").runBuild(format1());
             cluster.launch("n3");
             assertEquals(65, cluster.awaitExit("n3"));
-            assertTrue(cluster.log("n3").contains("has format 3, this release knows format 1"), cluster.log("n3"));
+            assertTrue(cluster.log("n3").contains("has format 4, this release knows format 1"), cluster.log("n3"));
 
             cluster.add("n4").runBuild(format1());
             cluster.join("n4", "n1");

@@ -40,6 +40,11 @@ public final class StoreInside {
 
     /** On a busy node most writes share their log entry with others. */
     private static List<Change> unconditionalChanges(Command command) {
+        if (command instanceof Command.Shared shared) {
+            return shared.commands().stream()
+                    .flatMap(each -> unconditionalChanges(each).stream())
+                    .toList();
+        }
         List<Command.Write> writes = command instanceof Command.Together together
                 ? together.writes()
                 : command instanceof Command.Write write ? List.of(write) : List.of();

@@ -20,6 +20,7 @@ import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
+import dev.minos.kv.store.internal.consul.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -165,7 +166,10 @@ public final class KvGroup {
      * that applies the log, so continuations must be brief.
      */
     public CompletableFuture<Result> write(Command command) {
-        return heavy.submit(command, () -> (command instanceof Command.Consul ? consulEntries : entries).add(command));
+        WriteBatcher batcher = command instanceof Command.Consul consul && consul.request() instanceof Request.Transact
+                ? consulEntries
+                : entries;
+        return heavy.submit(command, () -> batcher.add(command, identity.format()));
     }
 
     /**

@@ -44,6 +44,16 @@ public sealed interface Command {
     }
 
     /**
+     * As {@link Together}, for writes, transactions, and renewals of leases and sessions. No two name the same key, even
+     * to compare or read it, or have the same client.
+     */
+    record Shared(List<Command> commands) implements Command {
+        public Shared {
+            commands = List.copyOf(commands);
+        }
+    }
+
+    /**
      * A transaction over several keys, all or nothing.
      *
      * @param maxValueBytes the proposer's limit for a value, so that all replicas reject the same appends

@@ -27,7 +27,7 @@ import java.util.List;
  * and stop at what does.
  */
 public final class CommandCodec {
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
     private static final int WRITE = 1;
     private static final int BARRIER = 2;
     private static final int EXPIRE = 3;
@@ -40,12 +40,16 @@ public final class CommandCodec {
     private static final int REVOKE_LEASE = 10;
     private static final int SET_QUOTA = 11;
     private static final int CONSUL = 12;
+    private static final int SHARED = 13;
     private static final int GRACE_SUFFIX = 1;
 
     private CommandCodec() {}
 
     /** The oldest format that can express a command. */
     public static int formatOf(Command command) {
+        if (command instanceof Command.Shared) {
+            return 4;
+        }
         if (command instanceof Command.Write write) {
             int format = 1;
             for (Change change : write.changes()) {
@@ -87,6 +91,12 @@ public final class CommandCodec {
             out.writeInt(together.writes().size());
             for (Command.Write write : together.writes()) {
                 encodeWrite(write, out);
+            }
+        } else if (command instanceof Command.Shared shared) {
+            out.writeByte(SHARED);
+            out.writeInt(shared.commands().size());
+            for (Command each : shared.commands()) {
+                writeBytes(encode(each), out);
             }
         } else if (command instanceof Command.Expire expire) {
             out.writeByte(EXPIRE);
@@ -154,6 +164,7 @@ public final class CommandCodec {
                 case WRITE -> decodeWrite(in);
                 case BARRIER -> new Command.Barrier();
                 case TOGETHER -> decodeTogether(in);
+                case SHARED -> decodeShared(in);
                 case EXPIRE -> new Command.Expire(in.readLong());
                 case SET_META -> new Command.SetMeta(in.readUTF(), requiredBytes(in));
                 case TXN -> new Command.Txn(readTransaction(in), in.readInt(), readSession(in));
@@ -168,6 +179,14 @@ public final class CommandCodec {
                 default -> throw new IOException("a log entry of unknown kind " + kind);
             };
         }
+    }
+
+    private static Command decodeShared(DataInputStream in) throws IOException {
+        List<Command> commands = new ArrayList<>();
+        for (int i = in.readInt(); i > 0; i--) {
+            commands.add(decode(requiredBytes(in)));
+        }
+        return new Command.Shared(commands);
     }
 
     private static Command decodeKeepAlive(DataInputStream in) throws IOException {

@@ -178,8 +178,18 @@ public final class Store implements AutoCloseable {
 
     /** The results of the transaction at a log index that did not return them itself; null once they are dropped. */
     public @Nullable List<OperationResult> results(long index) {
+        return receipt(Receipts.key(index));
+    }
+
+    /** The same for a transaction that may have shared its log entry. */
+    public @Nullable List<OperationResult> results(long index, Command.Txn txn) {
+        List<OperationResult> alone = results(index);
+        return alone != null ? alone : receipt(Receipts.key(index, txn));
+    }
+
+    private @Nullable List<OperationResult> receipt(byte[] key) {
         try {
-            return receipts.results(index);
+            return receipts.results(key);
         } catch (RocksDBException e) {
             throw new StoreException("reading the results of a transaction failed", e);
         }

@@ -77,6 +77,28 @@ final class StoreBoundsTest {
     }
 
     @Test
+    void largeResultsOfASharedEntryAreKeptApartAndDroppedTogether() {
+        List<Command.Txn> readers = new ArrayList<>();
+        for (String key : List.of("a", "b", "c")) {
+            write(Change.put(bytes(key), new byte[MIB]));
+            List<Operation> gets =
+                    Collections.nCopies(readers.size() + 1, new Operation(Kind.GET, Change.delete(bytes(key))));
+            readers.add(new Command.Txn(new Transaction(List.of(), gets, List.of()), MIB, null));
+        }
+        for (int i = 0; i < 12; i++) {
+            apply(new Command.Shared(List.copyOf(readers)));
+        }
+
+        for (int i = 0; i < readers.size(); i++) {
+            assertEquals(
+                    i + 1,
+                    Objects.requireNonNull(store.results(index - 9, readers.get(i)))
+                            .size());
+            assertNull(store.results(index - 10, readers.get(i)));
+        }
+    }
+
+    @Test
     void deletingMoreKeysThanTheEventLogHoldsTellsWatchersThatTheyMissedChanges() {
         apply(new Command.SetQuota(MIB));
         long lease = apply(new Command.GrantLease(1000, 1, "", 0, 1, null)).index();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.minos.kv.raft.internal.group.WriteBatcher;
 import dev.minos.kv.store.internal.Spaces;
 import dev.minos.kv.store.internal.txn.OperationResult;
 import dev.minos.kv.store.internal.txn.Transaction;
@@ -12,14 +13,20 @@ import dev.minos.kv.store.internal.txn.Transaction.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -58,6 +65,91 @@ final class StoreProperties {
         }
     }
 
+    /** The real batcher forms the entries; the plain maps take the commands one by one, in the order of the log. */
+    @Property(tries = 10)
+    void sharedEntriesDoWhatTheirCommandsDoOneByOne(@ForAll long seed) throws IOException {
+        random = new Random(seed);
+        naive = new NaiveStore();
+        Path directory = Files.createTempDirectory("minos-store");
+        try (StoreMemory memory = StoreMemory.of(StoreMemory.LEAST_BYTES);
+                Store store = Store.open(directory, StoreLimits.DEFAULT, memory)) {
+            Map<String, String> watched = new TreeMap<>();
+            Map<Command, String> decided = new LinkedHashMap<>();
+            index = 1;
+            for (int format : List.of(3, 4)) {
+                int newest = 0;
+                for (long end = index + COMMANDS; index < end; ) {
+                    step(store, watched);
+                    List<Command> commands = IntStream.range(0, 8)
+                            .mapToObj(i -> sharable(i, decided))
+                            .toList();
+                    long first = index;
+                    newest = Math.max(newest, applyConcurrently(store, commands, format, decided));
+                    follow(store, first, watched);
+                }
+                assertEquals(format == 4, newest == 4, "whether format 4 was proposed");
+            }
+        } finally {
+            FileUtils.deleteFully(directory);
+        }
+    }
+
+    /** Returns the newest format of the entries. */
+    private int applyConcurrently(Store store, List<Command> commands, int format, Map<Command, String> decided)
+            throws IOException {
+        Queue<Map.Entry<Command, CompletableFuture<Result>>> log = new ArrayDeque<>();
+        Function<Command, CompletableFuture<Result>> proposer = command -> {
+            CompletableFuture<Result> result = new CompletableFuture<>();
+            log.add(Map.entry(command, result));
+            return result;
+        };
+        WriteBatcher batcher =
+                new WriteBatcher(proposer, Duration.ofHours(1), Duration.ofHours(1), Runnable::run, () -> 0);
+        List<CompletableFuture<Void>> checks = commands.stream()
+                .map(command ->
+                        batcher.add(command, format).thenAccept(result -> check(store, command, result, decided)))
+                .toList();
+        int newest = 0;
+        for (var entry = log.poll(); entry != null; entry = log.poll()) {
+            newest = Math.max(newest, CommandCodec.formatOf(entry.getKey()));
+            entry.getValue().complete(apply(store, entry.getKey()));
+        }
+        checks.forEach(CompletableFuture::join);
+        return newest;
+    }
+
+    private void check(Store store, Command command, Result result, Map<Command, String> decided) {
+        assertEquals(decided.containsKey(command), result.repeated());
+        String expected =
+                result.repeated() ? decided.get(command) : (index - 1) + " " + naive.apply(index - 1, command);
+        Result whole = result instanceof Result.Transacted txn && txn.results() == null
+                ? new Result.Transacted(
+                        txn.index(), txn.succeeded(), store.results(txn.index(), (Command.Txn) command), true)
+                : result;
+        assertEquals(expected, result.index() + " " + describe(store, whole));
+        if (command.session() != null) {
+            decided.put(command, expected);
+        }
+    }
+
+    /** A command with few keys, or a retry. */
+    private Command sharable(int number, Map<Command, String> decided) {
+        Session session = random.nextBoolean() ? new Session(index + "-" + random.nextInt(4), number + 1) : null;
+        return switch (random.nextInt(decided.isEmpty() ? 5 : 7)) {
+            case 0 -> write(key(), session);
+            case 1 -> new Command.KeepAlive(lease(), now());
+            case 5, 6 -> pick(List.copyOf(decided.keySet()));
+            default ->
+                new Command.Txn(
+                        new Transaction(
+                                List.of(new Transaction.Compare(key(), condition())),
+                                operations().stream().limit(random.nextInt(3)).toList(),
+                                operations().stream().limit(random.nextInt(2)).toList()),
+                        12,
+                        session);
+        };
+    }
+
     /** It writes the position without a count, and lets the index of the keys go stale. */
     private static void leaveAsAnOlderBuild(Store store) throws RocksDBException {
         byte[] applied = {Spaces.META, 'a'};
@@ -77,6 +169,10 @@ final class StoreProperties {
             assertEquals(expected, describe(store, again), "repetition of " + first);
             assertEquals(first, again.index());
         }
+        follow(store, first, watched);
+    }
+
+    private void follow(Store store, long first, Map<String, String> watched) {
         for (Event event : Objects.requireNonNull(store.eventsAfter(Event.Cursor.endOf(first - 1), 100))) {
             byte[] value = event.value();
             if (value == null) {

@@ -6,8 +6,11 @@ import java.util.Properties;
 
 /** The version of this build, and the format of data and log commands that it writes. */
 public final class BuildVersion {
-    /** Format 2 adds the cluster's identity, transactions and leases; format 3 flags, sessions and locks. */
-    public static final int FORMAT = 3;
+    /**
+     * Format 2 adds the cluster's identity, transactions and leases; format 3 flags, sessions and locks; format 4 log entries
+     * that transactions and renewals share.
+     */
+    public static final int FORMAT = 4;
 
     /** Maven's version of the node's jar; "unpackaged" when the classes are not in a jar. */
     public static final String NAME = read();

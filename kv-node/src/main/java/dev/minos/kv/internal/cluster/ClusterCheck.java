@@ -77,7 +77,7 @@ public final class ClusterCheck implements ServerInterceptor {
         public void sendMessage(A message) {
             super.sendMessage(
                     confirms && message instanceof AppendEntriesReplyProto reply
-                            ? (A) Stamp.confirm(reply, identity.usesFormat3())
+                            ? (A) Stamp.confirm(reply, identity.usedFormat())
                             : message);
         }
     }
@@ -138,8 +138,10 @@ public final class ClusterCheck implements ServerInterceptor {
                 Stamp decoded = Stamp.decode(encoded);
                 stamp = decoded;
                 String refusal = identity.refusal(sender, decoded);
-                call.confirms = decoded.cluster() == null || !decoded.usesFormat3();
-                accepted = refusal == null && decoded.cluster() != null && decoded.format() >= 3 ? encoded : null;
+                call.confirms = decoded.cluster() == null || decoded.used() < BuildVersion.FORMAT;
+                accepted = refusal == null && decoded.cluster() != null && decoded.format() >= BuildVersion.FORMAT
+                        ? encoded
+                        : null;
                 return refusal;
             } catch (IllegalArgumentException | UncheckedIOException e) {
                 return String.valueOf(e.getMessage());

@@ -64,7 +64,7 @@ public final class ClusterIdentity {
         this.http = http;
         this.disks = disks;
         this.record = record;
-        this.own = new Own(new Stamp(record.cluster(), incarnation, http, BuildVersion.FORMAT, record.usesFormat3()));
+        this.own = new Own(new Stamp(record.cluster(), incarnation, http, BuildVersion.FORMAT, record.usedFormat()));
     }
 
     /** For a Raft server that is embedded without a node directory. */
@@ -90,33 +90,33 @@ public final class ClusterIdentity {
                 throw new UncheckedIOException("the cluster's identity cannot be recorded: " + e.getMessage(), e);
             }
             graceEndNanos = System.nanoTime() + GRACE.toNanos();
-            own = new Own(new Stamp(cluster, incarnation, http, BuildVersion.FORMAT, usesFormat3()));
+            own = new Own(new Stamp(cluster, incarnation, http, BuildVersion.FORMAT, usedFormat()));
             log.atInfo().addKeyValue("cluster", cluster).log("cluster identity recorded");
         }
         return cluster.equals(id());
     }
 
-    /** Whether the cluster has shut out builds of older formats. Once true it stays true, also across restarts. */
-    public boolean usesFormat3() {
-        return own.stamp().usesFormat3();
+    /** The newest format from 3 on for which the cluster has shut out older builds, or 0. It never decreases. */
+    public int usedFormat() {
+        return own.stamp().used();
     }
 
-    /** From here on this node's stamps tell the others, so every node knows before it receives a command of format 3. */
-    public synchronized void useFormat3() {
-        if (!usesFormat3()) {
+    /** From here on this node's stamps tell the others, so every node knows before it receives a command of the format. */
+    public synchronized void useFormat(int format) {
+        if (format > usedFormat() && format <= BuildVersion.FORMAT) {
             try {
-                record.recordFormat3();
+                record.recordFormat(format);
             } catch (IOException e) {
                 throw new UncheckedIOException("the cluster's format cannot be recorded: " + e.getMessage(), e);
             }
-            own = new Own(new Stamp(id(), incarnation, http, BuildVersion.FORMAT, true));
+            own = new Own(new Stamp(id(), incarnation, http, BuildVersion.FORMAT, format));
         }
     }
 
     /** The newest format whose log commands may be proposed. */
     public int format() {
         Stamp stamp = own.stamp();
-        return stamp.cluster() == null ? 1 : stamp.usesFormat3() ? 3 : 2;
+        return stamp.cluster() == null ? 1 : Math.max(2, stamp.used());
     }
 
     /** A format 1 build or its data is part of this cluster, so a member that is down may run that build. */
@@ -178,10 +178,14 @@ public final class ClusterIdentity {
         if (theirs != null && !theirs.equals(ours) && !adopt(theirs)) {
             return self + " belongs to cluster " + id() + ", and " + sender + " to cluster " + theirs;
         }
-        if (stamp.usesFormat3()) {
-            useFormat3();
-        } else if (stamp.format() < 3 && usesFormat3()) {
-            return self + " belongs to a cluster of format 3, and " + sender + " runs an older build";
+        if (stamp.used() > BuildVersion.FORMAT) {
+            return sender + " belongs to a cluster of format " + stamp.used() + ", and " + self
+                    + " runs an older build";
+        }
+        useFormat(stamp.used());
+        if (stamp.format() < usedFormat()) {
+            return self + " belongs to a cluster of format " + usedFormat() + ", and " + sender
+                    + " runs an older build";
         }
         upgraded.put(sender, stamp.incarnation());
         if (!stamp.http().isEmpty()) {

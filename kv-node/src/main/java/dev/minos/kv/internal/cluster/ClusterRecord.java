@@ -12,12 +12,12 @@ public interface ClusterRecord {
 
     void recordCluster(UUID cluster) throws IOException;
 
-    /** Whether the cluster has begun to use format 3. */
-    default boolean usesFormat3() {
-        return false;
+    /** The newest format from 3 on that the cluster has begun to use, or 0. */
+    default int usedFormat() {
+        return 0;
     }
 
-    default void recordFormat3() throws IOException {}
+    default void recordFormat(int format) throws IOException {}
 
     /** Whether this build created the directory, and the node has met no older build and no migrated data since. */
     boolean isFounding();

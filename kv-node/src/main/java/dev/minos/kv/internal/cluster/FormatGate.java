@@ -8,11 +8,12 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 
 /**
  * Decides, on the leader of group 0, when the cluster may begin to use a newer format: format 2 by committing its identity,
- * format 3 by saying so in its stamps. Any thread.
+ * later ones by saying so in its stamps. Any thread.
  *
  * <p>A member confirms its format in its replies to appends. Its directory has that format by then, which older builds
  * refuse, so the confirmation holds while the member is down. A cluster that is being founded does not wait for members
  * that have never replied: if one turns out to run an older build, it is shut out by the {@link Stamp} until it is upgraded.
+ * No request needs format 4, so that one always waits for every member.
  */
 public final class FormatGate {
     private final ClusterIdentity identity;
@@ -34,9 +35,8 @@ public final class FormatGate {
             return;
         }
         int format = Stamp.confirmedFormat(reply);
-        if (Stamp.confirmsUse(reply)) {
-            identity.useFormat3();
-        } else if (format == 1 && identity.id() == null) {
+        identity.useFormat(Stamp.confirmedUse(reply));
+        if (format == 1 && identity.id() == null) {
             identity.endFounding();
         }
         synchronized (this) {
@@ -46,7 +46,8 @@ public final class FormatGate {
 
     /** The members that are not known to support a format. */
     public synchronized List<String> awaited(int format, Collection<String> others, long term) {
-        boolean isFounding = identity.id() == null && identity.record().isFounding();
+        boolean isFounding =
+                format <= 3 && identity.id() == null && identity.record().isFounding();
         return others.stream()
                 .filter(member -> {
                     Confirmation last = confirmed.get(member);
@@ -67,7 +68,7 @@ public final class FormatGate {
 
     /** Whether a build of an older format may be added; if so, the gate stays open until {@link #endOldJoin}. */
     public synchronized boolean beginOldJoin(String member, int format) {
-        if (format < Math.max(required, identity.usesFormat3() ? 3 : identity.format())) {
+        if (format < Math.max(required, Math.max(identity.usedFormat(), identity.format()))) {
             return false;
         }
         confirmed.remove(member);

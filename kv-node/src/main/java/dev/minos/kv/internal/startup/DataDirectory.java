@@ -136,13 +136,14 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     @Override
-    public boolean usesFormat3() {
-        return "3".equals(mark.getProperty(CLUSTER_FORMAT));
+    public int usedFormat() {
+        String used = mark.getProperty(CLUSTER_FORMAT, "");
+        return List.of("3", FORMAT).contains(used) ? Integer.parseInt(used) : 0;
     }
 
     @Override
-    public void recordFormat3() throws IOException {
-        update(CLUSTER_FORMAT, "3");
+    public void recordFormat(int format) throws IOException {
+        update(CLUSTER_FORMAT, String.valueOf(format));
     }
 
     @Override
@@ -279,7 +280,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");
-        if (!List.of("1", "2", FORMAT).contains(format)) {
+        if (!List.of("1", "2", "3", FORMAT).contains(format)) {
             throw new UnusableException("the data directory " + root + " has format " + format
                     + ", and this release supports format " + FORMAT);
         }

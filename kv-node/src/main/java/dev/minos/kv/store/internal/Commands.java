@@ -32,6 +32,8 @@ public final class Commands {
     private final Locks locks;
     /** The size of the values that refused writes of the entry being applied have met. */
     private long refusedBytes;
+    /** Whether the entry being applied may have several transactions. */
+    private boolean isShared;
 
     public Commands(
             RocksDB db, Keys keys, Sessions sessions, Leases leases, Quota quota, Receipts receipts, Locks locks) {
@@ -46,20 +48,29 @@ public final class Commands {
 
     public Result apply(long index, Command command, WriteBatch batch) throws RocksDBException {
         refusedBytes = 0;
+        isShared = command instanceof Command.Shared;
         Result result = command instanceof Command.Together together
-                ? each(index, together, batch)
-                : once(new Event.Cursor(index, 0), command, batch);
+                ? each(index, together.writes(), batch)
+                : command instanceof Command.Shared shared
+                        ? each(index, shared.commands(), batch)
+                        : once(new Event.Cursor(index, 0), command, batch);
         keys.finish(batch);
         sessions.finish(batch);
+        receipts.finish(batch);
         return result;
     }
 
-    private Result each(long index, Command.Together together, WriteBatch batch) throws RocksDBException {
+    private Result each(long index, List<? extends Command> commands, WriteBatch batch) throws RocksDBException {
         List<Result> results = new ArrayList<>();
         int ordinal = 0;
-        for (Command.Write write : together.writes()) {
-            results.add(once(new Event.Cursor(index, ordinal), write, batch));
-            ordinal += write.changes().size();
+        for (Command command : commands) {
+            results.add(once(new Event.Cursor(index, ordinal), command, batch));
+            if (command instanceof Command.Write write) {
+                ordinal += write.changes().size();
+            } else if (command instanceof Command.Txn txn) {
+                ordinal += txn.transaction().success().size()
+                        + txn.transaction().failure().size();
+            }
         }
         return new Result.Each(index, results);
     }
@@ -85,7 +96,7 @@ public final class Commands {
         if (command instanceof Command.Write write) {
             return write(first, write, batch);
         } else if (command instanceof Command.Txn txn) {
-            return transact(index, txn, batch);
+            return transact(first, txn, batch);
         } else if (command instanceof Command.DeletePrefix delete) {
             return deletePrefix(index, delete, batch);
         } else if (command instanceof Command.GrantLease grant) {
@@ -140,17 +151,19 @@ public final class Commands {
                 index, isFirst || refusedBytes <= REFUSED_BYTES ? keys.get(key) : actual.withoutValue(), false);
     }
 
-    private Result transact(long index, Command.Txn txn, WriteBatch batch) throws RocksDBException {
+    private Result transact(Event.Cursor first, Command.Txn txn, WriteBatch batch) throws RocksDBException {
+        long index = first.index();
         Evaluation evaluation = new Evaluation(txn.transaction(), keys, index, txn.maxValueBytes());
         List<Change> changes = evaluation.rejection() != null ? List.of() : evaluation.changes();
         Reason obstacle = evaluation.rejection() != null ? evaluation.rejection() : keys.obstacle(changes);
         if (obstacle != null) {
             return new Result.Rejected(index, obstacle, false);
         }
-        keys.changeAll(index, changes, batch);
+        keys.changeAll(first, changes, batch);
         boolean inline = evaluation.readBytes() <= INLINE_BYTES;
         if (!inline || txn.session() != null) {
-            receipts.keepResults(index, evaluation.results(), batch);
+            receipts.keepResults(
+                    isShared ? Receipts.key(index, txn) : Receipts.key(index), evaluation.results(), batch);
         }
         return new Result.Transacted(index, evaluation.succeeded(), inline ? evaluation.results() : null, false);
     }

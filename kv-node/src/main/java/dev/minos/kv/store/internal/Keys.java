@@ -161,11 +161,11 @@ public final class Keys implements State {
                 - (before == null ? 0 : change.key().length + before.valueBytes());
     }
 
-    /** Makes the only changes of a log entry, of different keys. */
-    void changeAll(long index, List<Change> changes, WriteBatch batch) throws RocksDBException {
-        int ordinal = 0;
+    /** Makes the changes of one command, of different keys. */
+    void changeAll(Event.Cursor first, List<Change> changes, WriteBatch batch) throws RocksDBException {
+        int ordinal = first.ordinal();
         for (Change change : changes) {
-            change(new Event.Cursor(index, ordinal++), change, head(change.key()), Event.Kind.DELETE, batch);
+            change(new Event.Cursor(first.index(), ordinal++), change, head(change.key()), Event.Kind.DELETE, batch);
         }
     }
 

@@ -69,7 +69,7 @@ public final class Locks {
         if (obstacle != null) {
             return new Result.Rejected(index, obstacle, false);
         }
-        keys.changeAll(index, changes, batch);
+        keys.changeAll(new Event.Cursor(index, 0), changes, batch);
         return new Result.Consul(index, trial.answer());
     }
 

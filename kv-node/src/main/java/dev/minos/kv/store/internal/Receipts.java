@@ -1,6 +1,8 @@
 package dev.minos.kv.store.internal;
 
+import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.Session;
 import dev.minos.kv.store.internal.txn.OperationResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,12 +11,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -33,6 +35,8 @@ public final class Receipts {
     private long bytes;
     /** No receipt has a lower index. */
     private long oldest;
+    /** By the entry that is being applied. */
+    private boolean changed;
 
     public Receipts(RocksDB db) throws RocksDBException {
         this.db = db;
@@ -44,7 +48,7 @@ public final class Receipts {
         }
     }
 
-    void keepResults(long index, List<OperationResult> results, WriteBatch batch) throws RocksDBException {
+    void keepResults(byte[] key, List<OperationResult> results, WriteBatch batch) throws RocksDBException {
         ByteArrayOutputStream record = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(record)) {
             for (OperationResult result : results) {
@@ -55,11 +59,11 @@ public final class Receipts {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        keep(index, record.toByteArray(), batch);
+        keep(key, record.toByteArray(), batch);
     }
 
-    public @Nullable List<OperationResult> results(long index) throws RocksDBException {
-        byte[] record = db.get(key(index));
+    public @Nullable List<OperationResult> results(byte[] key) throws RocksDBException {
+        byte[] record = db.get(key);
         if (record == null) {
             return null;
         }
@@ -77,7 +81,7 @@ public final class Receipts {
     }
 
     void keepCount(long index, long count, WriteBatch batch) throws RocksDBException {
-        keep(index, ByteBuffer.allocate(Long.BYTES).putLong(count).array(), batch);
+        keep(key(index), ByteBuffer.allocate(Long.BYTES).putLong(count).array(), batch);
     }
 
     /** -1 once it has been dropped. */
@@ -86,13 +90,25 @@ public final class Receipts {
         return record == null ? -1 : ByteBuffer.wrap(record).getLong();
     }
 
-    /** At most once for a log entry. */
-    private void keep(long index, byte[] record, WriteBatch batch) throws RocksDBException {
-        bytes += OVERHEAD_BYTES + record.length;
+    private void keep(byte[] key, byte[] record, WriteBatch batch) throws RocksDBException {
+        bytes += size(key, record);
+        changed = true;
+        batch.put(key, record);
+    }
+
+    private static long size(byte[] key, byte[] record) {
+        return (long) OVERHEAD_BYTES + (key.length - 1 - Long.BYTES) + record.length;
+    }
+
+    /** After the commands of one log entry. */
+    void finish(WriteBatch batch) throws RocksDBException {
+        if (!changed) {
+            return;
+        }
+        changed = false;
         if (bytes > MAX_BYTES) {
             dropOldest(batch);
         }
-        batch.put(key(index), record);
         batch.put(
                 STATE,
                 ByteBuffer.allocate(2 * Long.BYTES)
@@ -101,19 +117,34 @@ public final class Receipts {
                         .array());
     }
 
+    /** Whole log entries only. */
     private void dropOldest(WriteBatch batch) throws RocksDBException {
-        try (RocksIterator stored = db.newIterator()) {
-            stored.seek(key(oldest));
-            for (; bytes > MAX_BYTES && stored.isValid() && stored.key()[0] == Spaces.RECEIPT; stored.next()) {
-                bytes -= OVERHEAD_BYTES + stored.value().length;
-                oldest = ByteBuffer.wrap(stored.key()).getLong(1) + 1;
-                batch.delete(stored.key());
+        Spaces.scanFrom(db, key(oldest), (key, record) -> {
+            long index = ByteBuffer.wrap(key).getLong(1);
+            if (bytes <= MAX_BYTES && index >= oldest) {
+                return false;
             }
-            stored.status();
-        }
+            bytes -= size(key, record);
+            oldest = index + 1;
+            batch.delete(key);
+            return true;
+        });
     }
 
-    private static byte[] key(long index) {
+    /**
+     * Of a transaction in a shared entry, where its client and its keys are unique. A retry goes by the client, so it can
+     * never get the results of another one.
+     */
+    public static byte[] key(long index, Command.Txn txn) {
+        Session session = txn.session();
+        byte[] name = session != null
+                ? Spaces.prefixed(Spaces.SESSION, session.client().getBytes(StandardCharsets.UTF_8))
+                : Spaces.data(txn.transaction().keys().get(0));
+        return Spaces.numbered(Spaces.RECEIPT, index, name);
+    }
+
+    /** Of a command that has its entry to itself. */
+    public static byte[] key(long index) {
         return Spaces.numbered(Spaces.RECEIPT, index);
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -70,6 +71,27 @@ final class ClusterCheckTest {
             assertEquals(List.of(), delivered(receiver, Envelopes.stamped(request, sender("disk-1", new UUID(3, 4)))));
             assertEquals(List.of(), delivered(receiver, request));
         }
+    }
+
+    @Test
+    void format4WaitsForEveryMemberAndThenShutsOutBuildsOfFormat3() throws IOException {
+        ClusterIdentity identity = receiver();
+        Stamp old = Stamp.decode(ByteString.copyFromUtf8(OURS + " disk-1 n1:1 3 used"));
+        assertNull(identity.refusal("n1", old));
+        assertEquals(3, identity.format());
+
+        FormatGate gate = new FormatGate(identity);
+        AppendEntriesReplyProto unmarked = AppendEntriesReplyProto.getDefaultInstance();
+        gate.replied("n1", 1, unmarked);
+        gate.replied("n3", 1, Stamp.confirm(unmarked, 3));
+        assertEquals(List.of("n1", "n4"), gate.awaited(4, List.of("n1", "n3", "n4"), 1));
+        assertEquals(
+                old.toggleMask(HEADER.getRaftGroupId()), identity.stamp(HEADER).getRaftGroupId());
+
+        gate.replied("n3", 1, Stamp.confirm(unmarked, 4));
+        assertEquals("n2 belongs to a cluster of format 4, and n1 runs an older build", identity.refusal("n1", old));
+        assertNotEquals(
+                old.toggleMask(HEADER.getRaftGroupId()), identity.stamp(HEADER).getRaftGroupId());
     }
 
     @Test

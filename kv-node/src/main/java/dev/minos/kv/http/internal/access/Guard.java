@@ -169,6 +169,11 @@ public final class Guard {
 
     /** The changes of a command, of a transaction those of both branches. Only these attach keys to leases; a lock counts as one. */
     static List<Change> changesOf(Command command) {
+        if (command instanceof Command.Shared shared) {
+            return shared.commands().stream()
+                    .flatMap(each -> changesOf(each).stream())
+                    .toList();
+        }
         if (command instanceof Command.Together together) {
             return together.writes().stream()
                     .flatMap(write -> write.changes().stream())

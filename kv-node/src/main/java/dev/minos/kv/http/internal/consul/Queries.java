@@ -11,6 +11,7 @@ import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.response.Responses;
 import dev.minos.kv.http.internal.response.Responses.Response;
 import dev.minos.kv.http.internal.watch.LeaderContact;
+import dev.minos.kv.http.internal.watch.Wakeups;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.memory.Workspace;
 import dev.minos.kv.raft.Chore;
@@ -258,7 +259,9 @@ final class Queries implements AutoCloseable {
 
         private void look() {
             // Before the read, so that no change falls between the two.
-            CompletableFuture<Void> next = wakeups.get(query.group().number()).next(query);
+            CompletableFuture<Void> next = wakeups.get(query.group().number())
+                    .next(query.key(), query.isPrefix())
+                    .woken();
             woken = next;
             try {
                 long left = deadlineNanos - System.nanoTime();

@@ -40,11 +40,11 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
     void post(HttpServerExchange exchange, byte[] body) {
         Conditions.refuse(exchange, "the conditions of a transaction belong in \"compare\"");
         Transaction transaction = TxnParser.parse(body, limits, clock);
-        Writes.Admitted write =
-                writes.admit(exchange, new Command.Txn(transaction, limits.valueBytes(), Writes.session(exchange)));
+        Command.Txn txn = new Command.Txn(transaction, limits.valueBytes(), Writes.session(exchange));
+        Writes.Admitted write = writes.admit(exchange, txn);
         KvGroup group = write.group();
-        Runnable submit = () -> writes.submit(
-                exchange, write, result -> respond(exchange, group, transaction, (Result.Transacted) result));
+        Runnable submit = () ->
+                writes.submit(exchange, write, result -> respond(exchange, group, txn, (Result.Transacted) result));
         long expected = group.leads()
                 ? Math.max(largeResponse(group, transaction.success()), largeResponse(group, transaction.failure()))
                 : 0;
@@ -78,7 +78,8 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
     }
 
     /** Results that are large or do not fit now are read from the store when there is memory for them. */
-    private void respond(HttpServerExchange exchange, KvGroup group, Transaction transaction, Result.Transacted done) {
+    private void respond(HttpServerExchange exchange, KvGroup group, Command.Txn txn, Result.Transacted done) {
+        Transaction transaction = txn.transaction();
         List<OperationResult> results = done.results();
         if (results != null && Responses.trySend(exchange, response(transaction, done, results))) {
             return;
@@ -90,7 +91,7 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
                     replies.mark(exchange, group, done.index());
                     Writes.markRepetition(exchange, done);
                     List<OperationResult> stored =
-                            results != null ? results : group.read(store -> store.results(done.index()));
+                            results != null ? results : group.read(store -> store.results(done.index(), txn));
                     return stored == null ? withoutResults(done) : response(transaction, done, stored);
                 },
                 new ReadCost(Heap.SCANS, 3L * Evaluation.MAX_BYTES),

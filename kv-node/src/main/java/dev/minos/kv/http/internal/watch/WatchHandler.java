@@ -27,11 +27,13 @@ import org.jspecify.annotations.Nullable;
  * of the cluster, so a client goes on at any node with the last id it saw, and misses and repeats nothing.
  */
 public final class WatchHandler implements AutoCloseable {
-    private static final int MAX_WATCHERS = 1000;
+    /** Leaves a ninth of the connections to other requests. */
+    private static final long MAX_WATCHERS = Runtime.getRuntime().maxMemory() / (36 << 10);
+
     private static final HttpString LAST_EVENT_ID = new HttpString("Last-Event-ID");
 
     private final List<KvGroup> groups;
-    private final List<WatchNotifier> bells;
+    private final List<Wakeups> wakeups;
     private final Replies replies;
     private final LeaderContact contact;
     private final Executor executor = ReadThreads.pool("minos-watchers", 2);
@@ -48,8 +50,8 @@ public final class WatchHandler implements AutoCloseable {
 
     public WatchHandler(RaftNode raft, Replies replies) {
         this.groups = raft.groups();
-        this.bells =
-                groups.stream().map(group -> new WatchNotifier(group, executor)).toList();
+        this.wakeups =
+                groups.stream().map(group -> new Wakeups(group, executor)).toList();
         this.replies = replies;
         this.contact =
                 new LeaderContact(() -> groups.stream().allMatch(group -> group.leader() != null), System::nanoTime);
@@ -98,7 +100,7 @@ public final class WatchHandler implements AutoCloseable {
             exchange.getIoThread().execute(exchange::endExchange);
             return;
         }
-        Watcher.Source source = new Watcher.Source(groups, bells, ReadCost.ofChanges(replies.limits()), executor);
+        Watcher.Source source = new Watcher.Source(groups, wakeups, ReadCost.ofChanges(replies.limits()), executor);
         exchange.getIoThread().execute(() -> {
             if (exchange.isComplete()) {
                 return;

@@ -16,29 +16,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One client that watches. It reads some changes of one group, sends them, and goes on with the next group when they are
- * sent: a slow client holds no more than that in memory. When there is nothing more anywhere it waits for the next entry
- * of any group to be applied. At most one task of it runs at a time; whatever happens meanwhile is noted and looked at
+ * sent: a slow client holds no more than that in memory. When there is nothing more anywhere it waits for a change
+ * with its prefix in any group. At most one task of it runs at a time; whatever happens meanwhile is noted and looked at
  * when the task ends.
  */
 final class Watcher {
     private static final Logger log = LoggerFactory.getLogger(Watcher.class);
     private static final int AT_ONCE = 100;
-    private static final long KEEP_ALIVE_MILLIS = 5_000;
-    private static final long MARK_NANOS = KEEP_ALIVE_MILLIS * 1_000_000;
+    private static final long MARK_NANOS = Duration.ofSeconds(5).toNanos();
     /** For memory. After that the watch ends, and the client resumes it, here or at another node. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
-    /** What all watchers of a node read from. There is one bell for each group. */
-    record Source(List<KvGroup> groups, List<WatchNotifier> bells, ReadCost load, Executor executor) {}
+    /** What all watchers of a node read from. Each group has its own wakeups. */
+    record Source(List<KvGroup> groups, List<Wakeups> wakeups, ReadCost load, Executor executor) {}
 
     /** The outcome of one look at a group's changes. */
     private enum Step {
@@ -49,30 +47,33 @@ final class Watcher {
     }
 
     private final List<KvGroup> groups;
-    private final List<WatchNotifier> bells;
+    private final List<Wakeups> wakeups;
     private final ReadCost load;
     private final Executor executor;
     private final EventStream stream;
     private final byte[] prefix;
 
+    /** By group: the wait that began before this watch last found nothing more to read there. */
+    private final Map<Integer, Wakeups.Waiter> waits = new ConcurrentHashMap<>();
+
     /** The running task alone. */
     private WatchCursor cursor;
 
     private WatchCursor told;
-    private long toldNanos;
+    private volatile long toldNanos;
     private int turn;
     /** Memory that was granted for changes which did not fit before. */
     private @Nullable Share reserved;
 
-    /** Guarded by this: whether a task runs, whether there may be more, and whether the place will be told. */
+    /** Guarded by this: whether a task runs, and whether there may be more. */
     private boolean busy;
 
     private boolean again;
-    private boolean marking;
+    private volatile boolean hasEnded;
 
     Watcher(Source source, EventStream stream, byte[] prefix, WatchCursor cursor) {
         this.groups = source.groups();
-        this.bells = source.bells();
+        this.wakeups = source.wakeups();
         this.load = source.load();
         this.executor = source.executor();
         this.stream = stream;
@@ -114,36 +115,21 @@ final class Watcher {
                         return;
                     }
                 }
-                if (!told.equals(cursor) && System.nanoTime() - toldNanos > MARK_NANOS) {
-                    tellPlace();
-                    return;
+                if (System.nanoTime() - toldNanos > MARK_NANOS) {
+                    if (!told.equals(cursor)) {
+                        tellPlace();
+                        return;
+                    }
+                    toldNanos = System.nanoTime();
+                    stream.keepAlive(0);
                 }
                 if (isIdle()) {
-                    tellPlaceLater();
                     return;
                 }
             }
         } catch (RuntimeException e) {
             log.debug("a watch ended", e);
             end();
-        }
-    }
-
-    /** What was looked through and not wanted need not be remembered for this client, even if nothing ever follows. */
-    private void tellPlaceLater() {
-        boolean due;
-        synchronized (this) {
-            due = !busy && !marking && !told.equals(cursor);
-            marking |= due;
-        }
-        if (due) {
-            CompletableFuture.delayedExecutor(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS, executor)
-                    .execute(() -> {
-                        synchronized (this) {
-                            marking = false;
-                        }
-                        wake();
-                    });
         }
     }
 
@@ -154,8 +140,19 @@ final class Watcher {
         }
     }
 
-    /** Whether something is on its way to the client, which then goes on; else this group's next entry is awaited. */
+    /** Whether something is on its way to the client, which then goes on; else this group's next change is awaited. */
     private boolean sendNext(KvGroup group) {
+        Wakeups.Waiter waiter = waits.get(group.number());
+        if (waiter != null) {
+            Event.Cursor passed = waiter.unconcernedUpTo();
+            if (passed.compareTo(cursor.of(group.number())) > 0) {
+                cursor = cursor.with(group.number(), passed);
+            }
+            if (!waiter.woken().isDone()) {
+                return false;
+            }
+            waits.remove(group.number());
+        }
         Step step;
         do {
             step = load.workspace().call(load.bytes(), () -> step(group));
@@ -165,18 +162,12 @@ final class Watcher {
 
     /** Handing over is the last thing that a task does: the callback may start the next task before this one returns. */
     private Step step(KvGroup group) {
-        // Before reading: what is applied later wakes the wait below.
-        long applied = group.appliedIndex();
-        Event.Cursor from =
-                Objects.requireNonNull(group.read(store -> store.skipUnrelated(cursor.of(group.number()), prefix)));
-        cursor = cursor.with(group.number(), from);
-        List<Event> events = group.read(store -> store.eventsAfter(from, prefix, AT_ONCE));
+        List<Event> events = readOrAwait(group);
         if (events == null) {
             sendForgotten();
             return Step.HANDED_OVER;
         }
         if (events.isEmpty()) {
-            await(group, awaited(applied, from));
             return Step.AT_END;
         }
         WatchCursor seen =
@@ -235,14 +226,13 @@ final class Watcher {
         executor.execute(this::go);
     }
 
-    /** The entry that may bring the next change, if there is none yet: perhaps the rest of the one that the cursor is in. */
-    static long awaited(long applied, Event.Cursor from) {
-        return Math.max(applied + 1, from.index());
-    }
-
-    /** Called once a second. */
-    void keepAlive() {
-        stream.keepAlive(MARK_NANOS);
+    /** Called once a second. An idle watch is told its place, so that it can resume although older changes are compacted. */
+    synchronized void keepAlive() {
+        if (busy) {
+            stream.keepAlive(MARK_NANOS);
+        } else if (System.nanoTime() - toldNanos > MARK_NANOS) {
+            wake();
+        }
     }
 
     /** At once, in the midst of what is being sent: an end with manners would wait for the client to read it. */
@@ -252,7 +242,8 @@ final class Watcher {
 
     /** The connection has closed. */
     void ended() {
-        bells.forEach(bell -> bell.forget(this));
+        hasEnded = true;
+        waits.values().forEach(waiter -> waiter.woken().complete(null));
     }
 
     private boolean isWanted(Event event) {
@@ -260,11 +251,25 @@ final class Watcher {
                 && Arrays.equals(event.key(), 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    private void await(KvGroup group, long index) {
-        WatchNotifier bell = bells.get(group.number());
-        bell.await(this, index);
-        if (!stream.isOpen()) {
-            bell.forget(this);
+    /** The next changes, or null if they are compacted. If there are none, the next one with the prefix wakes this watch. */
+    private @Nullable List<Event> readOrAwait(KvGroup group) {
+        Wakeups.Waiter waiter = wakeups.get(group.number()).next(prefix, true);
+        boolean isWaiting = false;
+        try {
+            Event.Cursor from =
+                    Objects.requireNonNull(group.read(store -> store.skipUnrelated(cursor.of(group.number()), prefix)));
+            cursor = cursor.with(group.number(), from);
+            List<Event> events = group.read(store -> store.eventsAfter(from, prefix, AT_ONCE));
+            if (events != null && events.isEmpty()) {
+                waits.put(group.number(), waiter);
+                waiter.woken().thenRun(this::wake);
+                isWaiting = !hasEnded;
+            }
+            return events;
+        } finally {
+            if (!isWaiting) {
+                waiter.woken().complete(null);
+            }
         }
     }
 

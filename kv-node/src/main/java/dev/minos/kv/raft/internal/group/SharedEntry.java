@@ -9,6 +9,7 @@ import dev.minos.kv.store.Session;
 import dev.minos.kv.store.internal.consul.Answer;
 import dev.minos.kv.store.internal.consul.Operation;
 import dev.minos.kv.store.internal.consul.Request;
+import dev.minos.kv.store.internal.txn.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,12 +22,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes of one API that share a log entry; no two have a key or a client in common. Those of Consul's API become one of its
- * transactions, so they must have no condition that could fail the others. One thread at a time.
+ * Commands that share a log entry; no two name the same key or have the same client. Puts and deletes of Consul's API share
+ * only with each other: they become one of its transactions, so they must have no condition that could fail the others. One
+ * thread at a time.
  */
 final class SharedEntry {
     private static final int MOST_WRITES = 128;
     private static final int MOST_BYTES = 64 << 10;
+    private static final int SHARED_FORMAT = 4;
 
     private final List<Member> members = new ArrayList<>();
     private final Set<Object> keysAndClients = new HashSet<>();
@@ -34,10 +37,26 @@ final class SharedEntry {
 
     /** A write that waits, and what decides with which others it may share an entry. */
     record Member(Command write, CompletableFuture<Result> answer, List<Object> keysAndClient, long bytes) {
-        /** Null for a command that needs an entry of its own. */
-        static @Nullable Member of(Command command) {
+        /** Null for a command that needs an entry of its own in this log format. */
+        static @Nullable Member of(Command command, int format) {
             if (command instanceof Command.Write write) {
-                return ofWrite(write);
+                return naming(write, write.changes(), write.conditions());
+            }
+            if (format >= SHARED_FORMAT && command instanceof Command.Txn txn) {
+                List<Transaction.Compare> compares = txn.transaction().compares();
+                List<Change> named = new ArrayList<>(txn.transaction().changes());
+                compares.forEach(compare -> named.add(Change.delete(compare.key())));
+                return naming(
+                        txn,
+                        named,
+                        compares.stream().map(Transaction.Compare::condition).toList());
+            }
+            if (format >= SHARED_FORMAT
+                    && (command instanceof Command.KeepAlive
+                            || (command instanceof Command.Consul consul
+                                    && consul.request() instanceof Request.Renew))) {
+                // Unlike a key, a lease shows the earlier changes of its entry.
+                return naming(command, List.of(), List.of());
             }
             Operation operation = unconditional(command);
             return operation == null
@@ -49,15 +68,15 @@ final class SharedEntry {
                             (long) operation.key().length + operation.value().length);
         }
 
-        private static Member ofWrite(Command.Write write) {
+        private static Member naming(Command write, List<Change> changes, List<Condition> conditions) {
             List<Object> keysAndClient = new ArrayList<>();
             long bytes = 0;
-            for (Change change : write.changes()) {
+            for (Change change : changes) {
                 byte[] value = change.value();
                 keysAndClient.add(ByteBuffer.wrap(change.key()));
                 bytes += change.key().length + (value == null ? 0 : value.length);
             }
-            for (Condition condition : write.conditions()) {
+            for (Condition condition : conditions) {
                 bytes += bytes(condition);
             }
             Session session = write.session();
@@ -119,13 +138,16 @@ final class SharedEntry {
         if (members.size() == 1) {
             return first;
         }
-        return first instanceof Command.Consul consul
-                ? new Command.Consul(new Request.Transact(
-                        members.stream().map(Member::operation).toList(),
-                        consul.request().nowMillis()))
-                : new Command.Together(members.stream()
-                        .map(member -> (Command.Write) member.write)
-                        .toList());
+        if (first instanceof Command.Consul consul && unconditional(first) != null) {
+            return new Command.Consul(new Request.Transact(
+                    members.stream().map(Member::operation).toList(),
+                    consul.request().nowMillis()));
+        }
+        List<Command> all = members.stream().map(Member::write).toList();
+        return all.stream().allMatch(Command.Write.class::isInstance)
+                ? new Command.Together(
+                        all.stream().map(Command.Write.class::cast).toList())
+                : new Command.Shared(all);
     }
 
     /** Whether no write was applied because of some of them, as at the quota. Each must then be proposed alone. */

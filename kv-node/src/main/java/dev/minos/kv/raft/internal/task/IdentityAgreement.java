@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Commits the cluster's identity to group 0 when the {@link FormatGate} allows it, and adopts the committed one. The
- * first proposal to be applied wins. It also moves the cluster to format 3. The task ends itself once this node's
+ * first proposal to be applied wins. It also moves the cluster to the newest format. The task ends once this node's
  * store holds the identity and the cluster has that format.
  */
 public final class IdentityAgreement extends Chore {
@@ -54,10 +54,12 @@ public final class IdentityAgreement extends Chore {
         } catch (GroupClosedException e) {
             return; // The node is stopping.
         }
-        // Before the identity, so that a new cluster has this format as soon as it serves.
-        if (!identity.usesFormat3() && first.isReadyLeader() && gate.tryClose(3, others(), first.term())) {
-            identity.useFormat3();
-            groups.forEach(KvGroup::sendHeartbeats);
+        // Before the identity, so that a new cluster has format 3 as soon as it serves.
+        for (int format = BuildVersion.FORMAT; format > Math.max(2, identity.usedFormat()); format--) {
+            if (first.isReadyLeader() && gate.tryClose(format, others(), first.term())) {
+                identity.useFormat(format);
+                groups.forEach(KvGroup::sendHeartbeats);
+            }
         }
         if (committed != null) {
             adopt(UUID.fromString(new String(committed, UTF_8)));
@@ -75,7 +77,7 @@ public final class IdentityAgreement extends Chore {
             isAdopted = true;
             record(committed);
         }
-        if (identity.usesFormat3()) {
+        if (identity.usedFormat() == BuildVersion.FORMAT) {
             close();
         }
     }

@@ -98,7 +98,7 @@ final class ConsulBatchingTest {
 
     private CompletableFuture<Result> write(Verb verb, String key, int bytes) {
         Operation operation = new Operation(verb, key.getBytes(UTF_8), new byte[bytes], 0, 0, "");
-        return batcher.add(new Command.Consul(new Request.Transact(List.of(operation), 0)));
+        return batcher.add(new Command.Consul(new Request.Transact(List.of(operation), 0)), 4);
     }
 
     private CompletableFuture<Result> propose(Command command) {

@@ -85,7 +85,7 @@ final class WriteBatcherProperties {
         WriteBatcher entries = threeWaitAfterAnEntryThatTook(LONG);
         assertTrue(proposed.isEmpty());
 
-        entries.add(write(0, 4, null));
+        entries.add(write(0, 4, null), 1);
         assertEquals(4, proposed.remove().writes().size());
     }
 
@@ -93,7 +93,7 @@ final class WriteBatcherProperties {
     void clientsThatDoNotWriteAgainHoldUpNoWrite() {
         WriteBatcher entries = threeWaitAfterAnEntryThatTook(Duration.ofMillis(1));
         Await.until(() -> "the waiting writes", LONG.dividedBy(4), () -> !proposed.isEmpty());
-        entries.add(write(4, 4, null));
+        entries.add(write(4, 4, null), 1);
         nanos.addAndGet(1_000_000);
         assertEquals(3, proposed.getFirst().writes().size());
 
@@ -105,7 +105,7 @@ final class WriteBatcherProperties {
     private WriteBatcher threeWaitAfterAnEntryThatTook(Duration time) {
         WriteBatcher entries = entries(LONG);
         for (int key = 0; key < 4; key++) {
-            entries.add(write(key, key, null));
+            entries.add(write(key, key, null), 1);
         }
         nanos.addAndGet(time.toNanos());
         proposed.remove().succeed();
@@ -123,7 +123,7 @@ final class WriteBatcherProperties {
                 answerOne();
             } else {
                 String client = step % 3 == 0 ? "c" + step / 4 : null;
-                answers.add(entries.add(write(step, answers.size(), client)));
+                answers.add(entries.add(write(step, answers.size(), client), 1));
             }
         }
         while (!proposed.isEmpty()) {
@@ -151,10 +151,10 @@ final class WriteBatcherProperties {
     @Test
     void unansweredEntriesAreABacklogUntilTheyAreAnswered() {
         WriteBatcher entries = entries(LONG);
-        entries.add(write(0, 0, null));
+        entries.add(write(0, 0, null), 1);
         assertFalse(entries.isBacklogged());
         for (int value = 1; value < 100; value++) {
-            entries.add(write(0, value, null));
+            entries.add(write(0, value, null), 1);
         }
         assertTrue(entries.isBacklogged());
         while (!proposed.isEmpty()) {
@@ -167,7 +167,7 @@ final class WriteBatcherProperties {
     void whoComesMeanwhileSharesTheNextEntry() {
         WriteBatcher entries = entries(LONG);
         for (int i = 0; i < 5; i++) {
-            CompletableFuture<Result> ignored = entries.add(write(i, i, null));
+            CompletableFuture<Result> ignored = entries.add(write(i, i, null), 1);
         }
         assertEquals(List.of(1), sizes());
         proposed.remove().succeed();
@@ -178,7 +178,7 @@ final class WriteBatcherProperties {
     void nobodyWaitsLongForASlowEntry() {
         WriteBatcher entries = entries(Duration.ofMillis(1), LONG);
         for (int i = 0; i < 3; i++) {
-            CompletableFuture<Result> ignored = entries.add(write(i, i, null));
+            CompletableFuture<Result> ignored = entries.add(write(i, i, null), 1);
         }
         Await.until("three writes to be proposed", LONG, () -> writesProposed() >= 3);
         assertEquals(3, writesProposed(), "though nothing was answered");
@@ -196,7 +196,7 @@ final class WriteBatcherProperties {
     void whoDoesNotFitHoldsNobodyUp() {
         WriteBatcher entries = entries(LONG);
         for (int i = 0; i < 10; i++) {
-            CompletableFuture<Result> ignored = entries.add(write(1, i, null));
+            CompletableFuture<Result> ignored = entries.add(write(1, i, null), 1);
         }
         assertEquals(9, proposed.size(), "writes of one key cannot share an entry, and only the last one waits");
         while (proposed.size() > 1) {
@@ -210,7 +210,7 @@ final class WriteBatcherProperties {
         WriteBatcher entries = entries(LONG);
         List<CompletableFuture<Result>> answers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            answers.add(entries.add(write(i, i, null)));
+            answers.add(entries.add(write(i, i, null), 1));
         }
         proposed.remove().succeed();
         IllegalStateException why = new IllegalStateException("lost");
@@ -225,7 +225,7 @@ final class WriteBatcherProperties {
         WriteBatcher entries = entries(Duration.ofMillis(1));
         List<CompletableFuture<Result>> answers = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            answers.add(entries.add(write(i, i, null)));
+            answers.add(entries.add(write(i, i, null), 1));
         }
         assertEquals(1, proposed.size());
         CompletionException failure = assertThrows(CompletionException.class, answers.get(2)::join);
