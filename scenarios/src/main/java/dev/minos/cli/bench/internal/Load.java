@@ -24,7 +24,17 @@ record Load(BenchCluster cluster, Duration warmUp, Duration measured) {
     /** What was measured. */
     record Figures(Cell cell, double perSecond, double p50Millis, double p99Millis, long refused) {}
 
+    /** Opens the connection of one client. */
+    interface Connector {
+        Session to(String node) throws IOException;
+    }
+
     Figures run(String protocol, Operation operation, int clients) throws IOException, InterruptedException {
+        return run(protocol, operation, clients, node -> cluster.session(protocol, operation, node));
+    }
+
+    Figures run(String protocol, Operation operation, int clients, Connector connector)
+            throws IOException, InterruptedException {
         String leader = cluster.awaitLeader();
         long begin = System.nanoTime() + warmUp.toNanos();
         long end = begin + measured.toNanos();
@@ -35,7 +45,7 @@ record Load(BenchCluster cluster, Duration warmUp, Duration measured) {
                 String node = operation == Operation.LOCAL_READ
                         ? cluster.nodes().get(i % cluster.nodes().size())
                         : leader;
-                all.add(new Client(cluster.session(protocol, operation, node), new SplittableRandom(i), begin, end));
+                all.add(new Client(connector.to(node), new SplittableRandom(i), begin, end));
             }
             all.forEach(Thread::start);
             for (Client client : all) {

@@ -10,29 +10,39 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Write throughput of warm clusters of three nodes. All clusters stay up, and take turns in windows of a second, so that a
  * machine whose speed drifts treats them alike. Each argument is {@code etcd}, {@code consul}, or the launcher of a build of
  * Minos, optionally followed by a comma and options for its JVM. The system properties are {@code warm-up}, in seconds,
- * {@code rounds}, and {@code results}, a file that gets every measurement.
+ * {@code rounds}, and {@code results}, a file that gets every measurement of puts. {@code -Dregistry=true} adds the
+ * measurements of {@link RegistryLoads}, and {@code -Dclients=1,64} selects the columns.
  */
 public final class WarmWritesBench {
     private static final int NODES = 3;
-    private static final List<Integer> CLIENTS = List.of(1, 16, 64);
+    private static final List<Integer> CLIENTS = Stream.of(
+                    System.getProperty("clients", "1,16,64").split(","))
+            .map(Integer::valueOf)
+            .toList();
     private static final byte[] VALUE = new byte[128];
 
     private WarmWritesBench() {}
 
     public static void main(String[] stores) throws Exception {
         List<BenchCluster> clusters = new ArrayList<>();
+        List<RegistryLoads> registries = new ArrayList<>();
         try (BenchDirectory directory = BenchDirectory.below(Path.of("."))) {
             try {
                 for (String store : stores) {
-                    BenchCluster cluster = cluster(store, Files.createTempDirectory(directory.path(), "store"));
+                    Path home = Files.createTempDirectory(directory.path(), "store");
+                    BenchCluster cluster = cluster(store, home);
                     clusters.add(cluster);
                     cluster.start();
                     warm(cluster);
+                    if (Boolean.getBoolean("registry") && !store.equals("consul")) {
+                        registries.add(new RegistryLoads(cluster, home));
+                    }
                 }
                 Map<String, Map<Integer, List<Double>>> rows = measure(clusters);
                 print(rows);
@@ -40,6 +50,7 @@ public final class WarmWritesBench {
                 if (results != null) {
                     write(rows, Path.of(results));
                 }
+                RegistryLoads.compare(registries, Integer.getInteger("rounds", 5));
             } finally {
                 for (BenchCluster cluster : clusters) {
                     cluster.close();
