@@ -129,6 +129,7 @@ final class PlaygroundIT {
         Shell.Said up = shell.run("./minos cluster up --background --nodes 1");
         assertEquals("", failure(up));
         assertTrue(up.text().matches("(?s)n1  (http://\\S+)\nweb page: \\1/ui\n.*"), up.text());
+        assertTrue(up.text().contains("deleted when the cluster stops; --data DIR keeps them"), up.text());
         assertEquals(
                 PosixFilePermissions.fromString("rw-------"),
                 Files.getPosixFilePermissions(shell.home().resolve("cluster.json")));
@@ -145,6 +146,7 @@ final class PlaygroundIT {
                 "minos: There is no node n9 in the cluster that 'minos cluster up' started.",
                 "code 64",
                 "The cluster is down.",
+                "Its temporary data was deleted. … --data DIR'.",
                 "");
         assertTrue(pattern(expected).matcher(said.text()).matches(), said.text());
     }
@@ -194,6 +196,7 @@ final class PlaygroundIT {
                 "minos: A cluster is already running; …",
                 "code 3",
                 "The cluster is down.",
+                "Its data is kept in …kept.",
                 "");
         assertTrue(pattern(expected).matcher(said.text()).matches(), said.text());
         assertFalse(Files.exists(shell.home().resolve("cluster.json")));

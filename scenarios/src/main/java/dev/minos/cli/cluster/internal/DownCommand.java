@@ -9,12 +9,13 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 
 /** {@code minos cluster down}. */
-@Command(name = "down", description = "Stop the cluster and all its processes.")
+@Command(name = "down", description = "Stop the cluster, and delete its data unless it was started with --data.")
 public final class DownCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         StateFile file = StateFile.ofUser();
-        if (file.read().isEmpty()) {
+        StateFile.State state = file.read().orElse(null);
+        if (state == null) {
             if (file.isClaimed()) {
                 throw new UsageException("A cluster is starting or stopping; try again in a moment.");
             }
@@ -27,6 +28,10 @@ public final class DownCommand extends Subcommand {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
         spec.commandLine().getOut().println("The cluster is down.");
+        String data = state.lifetime() == StateFile.Lifetime.KEPT
+                ? "Its data is kept in " + state.directory() + "."
+                : "Its temporary data was deleted. To keep the data of Minos' nodes, use 'minos cluster up --data DIR'.";
+        spec.commandLine().getOut().println(data);
         return ExitCode.AS_EXPECTED;
     }
 }

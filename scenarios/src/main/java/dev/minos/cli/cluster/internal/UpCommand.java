@@ -143,11 +143,16 @@ public final class UpCommand extends Subcommand {
             out.println(node + "  " + cluster.address(node));
         }
         describePage(cluster.address(cluster.nodes().get(0)));
-        out.println((data == null ? "data and logs (deleted when the cluster stops) in " : "data and logs in ")
-                + cluster.directory());
+        describeData(cluster.directory());
         out.println("ready; in another terminal: " + (system.equals(Places.MINOS) ? "minos kv put KEY VALUE, " : "")
                 + "minos fault isolate leader, minos cluster down");
         out.flush();
+    }
+
+    private void describeData(Path directory) {
+        String temporary = " are temporary, and deleted when the cluster stops"
+                + (compose.isGiven() ? "" : "; --data DIR keeps them");
+        spec.commandLine().getOut().println("data and logs in " + directory + (data == null ? temporary : ""));
     }
 
     private void describePage(String address) {
@@ -183,6 +188,7 @@ public final class UpCommand extends Subcommand {
         file.read().ifPresent(state -> {
             state.http().forEach((node, address) -> out.println(node + "  " + address));
             state.http().values().stream().findFirst().ifPresent(this::describePage);
+            describeData(state.directory());
             out.println("ready, process " + state.pid() + "; events are logged in " + file.log());
         });
         return ExitCode.AS_EXPECTED;
