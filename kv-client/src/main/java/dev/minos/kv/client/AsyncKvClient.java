@@ -170,13 +170,16 @@ public final class AsyncKvClient {
      * @param limit from 1 to 1000
      */
     public CompletableFuture<Page> page(Bytes prefix, @Nullable Bytes after, int limit, Level level) {
-        String path = "/key?prefix=" + prefix.percentEncoded() + "&limit=" + limit + "&level=" + level.text()
-                + (after == null ? "" : "&after=" + after.percentEncoded());
-        return plain(call(reading(path, "application/json", level, null, "listing " + prefix))
-                .thenApply(AsyncKvClient::page));
+        return plain(listing(prefix, after, limit, level).thenApply(AsyncKvClient::page));
     }
 
-    private static Page page(Answer answer) {
+    CompletableFuture<Answer> listing(Bytes prefix, @Nullable Bytes after, int limit, Level level) {
+        String path = "/key?prefix=" + prefix.percentEncoded() + "&limit=" + limit + "&level=" + level.text()
+                + (after == null ? "" : "&after=" + after.percentEncoded());
+        return plain(call(reading(path, "application/json", level, null, "listing " + prefix)));
+    }
+
+    static Page page(Answer answer) {
         List<Entry> entries = new ArrayList<>();
         Map<String, @Nullable Object> body = answer.fields();
         for (Map<?, ?> item : ClientJson.objects(body, "keys")) {

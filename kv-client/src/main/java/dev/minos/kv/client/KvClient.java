@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -264,7 +265,27 @@ public final class KvClient implements AutoCloseable {
      * @param cursor where to resume, from an {@link Event} or {@link Watch#cursor}; null to start now
      */
     public Watch watch(Bytes prefix, @Nullable String cursor) {
-        Watch watch = new Watch(async, prefix, cursor);
+        Watch watch = new Watch(async, prefix, cursor, new ListedPages());
+        watch.begin();
+        return watch;
+    }
+
+    /**
+     * Passes every key with a prefix to {@code listed}, and then watches from exactly there: for each key, the watch
+     * delivers all changes that the listing does not reflect, and no others. Each page is a separate linearizable read,
+     * so another watch that resumes at an early cursor of this one can repeat changes made during the listing.
+     */
+    public Watch listAndWatch(Bytes prefix, Consumer<Entry> listed) {
+        ListedPages pages = new ListedPages();
+        Bytes after = null;
+        do {
+            Answer answer = await(async.listing(prefix, after, KEYS_A_PAGE, Level.CONSISTENT), Call.Need.Effect.READS);
+            pages.add(after, answer);
+            Page page = AsyncKvClient.page(answer);
+            page.entries().forEach(listed);
+            after = page.more() ? page.entries().get(page.entries().size() - 1).key() : null;
+        } while (after != null);
+        Watch watch = new Watch(async, prefix, pages.cursor(), pages);
         watch.begin();
         return watch;
     }

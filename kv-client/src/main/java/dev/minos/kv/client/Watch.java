@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe, but the order is kept only if one thread at a time calls {@link #next}.
  */
 public final class Watch implements AutoCloseable {
+    static final String CLUSTER = "Minos-Cluster";
+    static final String UNKNOWN = "unknown";
+
     private static final int MOST_WAITING = 500;
     /** The node sends something every five seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(15);
@@ -37,15 +40,19 @@ public final class Watch implements AutoCloseable {
 
     private final AsyncKvClient client;
     private final Bytes prefix;
+    private final ListedPages listed;
     private final Object lock = new Object();
     private final Queue<Event> waiting = new ArrayDeque<>();
     private @Nullable String received;
     private @Nullable String taken;
     private @Nullable KvException failure;
     private @Nullable Stream stream;
+    private String cluster;
     private boolean closed;
 
-    Watch(AsyncKvClient client, Bytes prefix, @Nullable String cursor) {
+    Watch(AsyncKvClient client, Bytes prefix, @Nullable String cursor, ListedPages listed) {
+        this.listed = listed;
+        this.cluster = listed.cluster();
         this.client = client;
         this.prefix = prefix;
         this.received = cursor;
@@ -78,7 +85,7 @@ public final class Watch implements AutoCloseable {
     /**
      * The next change; empty when none came in time.
      *
-     * @throws WatchCompactedException when the cluster has compacted the next change
+     * @throws WatchCompactedException when the cluster has compacted the next change, or a different cluster responds
      * @throws RequestRefusedException when it does not let this client watch
      * @throws IllegalStateException when the watch is closed
      */
@@ -155,6 +162,7 @@ public final class Watch implements AutoCloseable {
             if (stream != ending || closed) {
                 return;
             }
+            stream = null;
             if (response != null && response.statusCode() != 200) {
                 refused(Answer.of(response));
             }
@@ -190,8 +198,7 @@ public final class Watch implements AutoCloseable {
             silent = stream != null && stream.isSilent() ? stream : null;
         }
         if (silent != null) {
-            silent.cancel();
-            ended(silent, null);
+            silent.abandon();
         }
         Call.after(client.http(), CHECK).execute(this::check);
     }
@@ -212,9 +219,35 @@ public final class Watch implements AutoCloseable {
         }
 
         HttpResponse.BodySubscriber<byte[]> body(HttpResponse.ResponseInfo info) {
+            info.headers().firstValue(CLUSTER).ifPresent(this::identify);
             return info.statusCode() == 200
                     ? HttpResponse.BodySubscribers.fromSubscriber(this, unused -> new byte[0])
                     : HttpResponse.BodySubscribers.ofByteArray();
+        }
+
+        /** A cursor means nothing in another cluster's log. A node that does not know its cluster yet is asked again. */
+        private void identify(String theirs) {
+            synchronized (lock) {
+                if (theirs.equals(UNKNOWN)) {
+                    Call.after(client.http(), Duration.ofSeconds(1)).execute(this::abandon);
+                }
+                if (cluster.equals(UNKNOWN)) {
+                    cluster = theirs;
+                } else if (!cluster.equals(theirs)) {
+                    cancel();
+                    if (!theirs.equals(UNKNOWN)) {
+                        fail(new WatchCompactedException("this watch began in cluster " + cluster + ", but " + origin
+                                + " belongs to a different cluster; list the keys, then watch from there"));
+                    }
+                }
+            }
+        }
+
+        void abandon() {
+            synchronized (lock) {
+                cancel();
+            }
+            ended(this, null);
         }
 
         boolean isUnanswered() {
@@ -288,8 +321,11 @@ public final class Watch implements AutoCloseable {
                     if (waiting.isEmpty()) {
                         taken = received; // what came before was taken, or was no change
                     }
-                    waiting.add(event(kind, ClientJson.read(data.getBytes(StandardCharsets.UTF_8)), id));
-                    lock.notifyAll();
+                    Map<String, @Nullable Object> json = ClientJson.read(data.getBytes(StandardCharsets.UTF_8));
+                    Event event = event(kind, json, id);
+                    if (!listed.reflect(event, json.get("group"))) {
+                        waiting.add(event);
+                    }
                 }
                 if (id != null) {
                     received = id;

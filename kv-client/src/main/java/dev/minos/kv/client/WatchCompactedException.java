@@ -1,6 +1,6 @@
 package dev.minos.kv.client;
 
-/** The changes after this cursor have been compacted: list the keys, and watch from now on. */
+/** The changes after this cursor are compacted, or the cluster was replaced: use {@link KvClient#listAndWatch}. */
 public final class WatchCompactedException extends KvException {
     private static final long serialVersionUID = 1;
 

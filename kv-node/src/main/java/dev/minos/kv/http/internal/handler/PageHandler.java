@@ -77,6 +77,7 @@ record PageHandler(RaftNode raft, Replies replies, Reads reads) {
         } else {
             replies.mark(exchange, groups);
         }
+        replies.markCluster(exchange);
         return merged;
     }
 

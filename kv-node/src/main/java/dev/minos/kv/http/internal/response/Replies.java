@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public record Replies(
     private static final HttpString TERM = new HttpString("Minos-Term");
     private static final HttpString INDEX = new HttpString("Minos-Index");
     private static final HttpString GROUP = new HttpString("Minos-Group");
+    private static final HttpString CLUSTER = new HttpString("Minos-Cluster");
 
     static final HttpString ERROR = new HttpString("Minos-Error");
     static final HttpString DEFINITE = new HttpString("Minos-Definite");
@@ -83,6 +85,11 @@ public record Replies(
         } else {
             exchange.getResponseHeaders().put(NODE, raft.id());
         }
+    }
+
+    /** Names the cluster in which the log positions of this response are valid. */
+    public void markCluster(HttpServerExchange exchange) {
+        exchange.getResponseHeaders().put(CLUSTER, Objects.toString(raft.clusterId(), "unknown"));
     }
 
     /** An error that says nothing of the group. */

@@ -95,6 +95,7 @@ public final class WatchHandler implements AutoCloseable {
             return;
         }
         replies.mark(exchange, groups);
+        replies.markCluster(exchange);
         if (exchange.getRequestMethod().equals(Methods.HEAD)) {
             exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, EventStream.TYPE);
             exchange.getIoThread().execute(exchange::endExchange);

@@ -294,6 +294,9 @@ final class Watcher {
             ServerJson.put(json, "value", value);
         }
         json.put("version", event.cursor().index());
+        if (groups.size() > 1) {
+            json.put("group", group.number());
+        }
         String id = cursor.with(group.number(), event.cursor()).toString();
         return EventStream.event(id, event.kind().name().toLowerCase(Locale.ROOT), json);
     }
