@@ -252,7 +252,7 @@ public final class NodeMain implements Callable<Integer> {
             return ExitCode.OK.number();
         }
         NodeConfig settings = config();
-        NodeProcess process = new NodeProcess();
+        NodeProcess process = new NodeProcess(settings.data());
         KvNode node = KvNode.start(settings, process);
         process.closeAtExit(node);
         String scheme = settings.security().tls() == null ? "http" : "https";

@@ -76,6 +76,32 @@ final class OutageIT {
         }
     }
 
+    @Test
+    @TakesLong
+    void aNodeThatStopsOnAFullDiskSaysSo() throws Exception {
+        assumeTrue(
+                run(
+                        "mount",
+                        "-t",
+                        "tmpfs",
+                        "-o",
+                        "size=40m",
+                        "tmpfs",
+                        Files.createDirectory(directory.resolve("n1")).toString()),
+                "needs to mount a tmpfs");
+        try (TestCluster cluster = TestCluster.processes(directory, 1)) {
+            assertThrows(IOException.class, () -> {
+                for (int i = 0; i < 1000; i++) {
+                    cluster.send("n1", "PUT", "/key/k", "x".repeat(1_000_000));
+                }
+            });
+            assertEquals(70, cluster.awaitExit("n1"));
+            assertTrue(cluster.log("n1").contains("of space left"), cluster.log("n1"));
+        } finally {
+            run("umount", "--lazy", directory.resolve("n1").toString());
+        }
+    }
+
     private static boolean run(String... command) throws InterruptedException {
         try {
             return new ProcessBuilder(command)

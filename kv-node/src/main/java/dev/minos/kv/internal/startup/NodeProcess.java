@@ -5,6 +5,7 @@ import dev.minos.kv.NodeMain;
 import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Ending;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,9 +18,17 @@ public final class NodeProcess implements Ending {
      */
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(4);
 
+    /** A failed write can leave this much free, because RocksDB deletes its unfinished file. */
+    private static final long LOW_SPACE_BYTES = 128L << 20;
+
+    private final Path data;
     private volatile boolean stopping;
     /** The exit code when stopping takes too long. */
     private volatile ExitCode requested = ExitCode.TERMINATED;
+
+    public NodeProcess(Path data) {
+        this.data = data;
+    }
 
     /** Call it before any library is used: they read these properties once. */
     public static void configure() {
@@ -48,8 +57,16 @@ public final class NodeProcess implements Ending {
         if (stopping) {
             return;
         }
-        log().atError().addKeyValue("reason", why).log("this node stops");
+        log().atError().addKeyValue("reason", why + lowSpace()).log("this node stops");
         Runtime.getRuntime().halt(ExitCode.BROKEN.number());
+    }
+
+    /** Ratis often reports only a consequence of a full disk, such as a closed log. */
+    private String lowSpace() {
+        long free = data.toFile().getUsableSpace();
+        return free < LOW_SPACE_BYTES && data.toFile().getTotalSpace() > 0
+                ? "; the disk of " + data + " has only " + (free >> 10) + " KiB of space left"
+                : "";
     }
 
     /** Stops cleanly, with the exit code that tells a supervisor not to restart it. */

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Checkpoints {
     static final long MOST_BYTES = 64L << 20;
+    private static final long TRANSFER_BYTES = 512L << 20;
 
     private static final Logger log = LoggerFactory.getLogger(Checkpoints.class);
     private static final long LEAST_ENTRIES = 100;
@@ -76,17 +77,22 @@ public final class Checkpoints {
      * @return false when the snapshots must be left as they are for now
      */
     public boolean takeUnlessSending(Position position) throws IOException {
-        boolean isFull = position.index() - countedFrom > mostKept;
         if (transfers.areUnderWay(position.index() - NEAR_ENTRIES)) {
-            if (!isFull) {
+            if (!isFull(position.index())) {
                 return false;
             }
-            log.warn("the log outgrew -Xmx during a snapshot transfer; restarting the transfer");
+            log.warn("the log outgrew its share of heap or disk during a snapshot transfer; restarting the transfer");
         }
         if (snapshots.position().index() < position.index()) {
             take(position);
         }
         return true;
+    }
+
+    /** Whether the log may not wait for a transfer any longer. A larger snapshot takes longer, so it gets more room. */
+    boolean isFull(long index) {
+        return index - countedFrom > mostKept
+                || (bytes > TRANSFER_BYTES && bytes > TRANSFER_BYTES + snapshots.latestBytes());
     }
 
     /** Takes one of everything that has been applied, whatever else is under way. */

@@ -73,6 +73,13 @@ public final class SnapshotDirectory implements StateMachineStorage {
         return latest;
     }
 
+    long latestBytes() {
+        SnapshotInfo newest = latest;
+        return newest == null
+                ? 0
+                : newest.getFiles().stream().mapToLong(FileInfo::getFileSize).sum();
+    }
+
     /** Up to where the newest snapshot goes. */
     public Position position() {
         SnapshotInfo newest = latest;

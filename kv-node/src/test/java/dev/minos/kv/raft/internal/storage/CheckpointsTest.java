@@ -152,4 +152,14 @@ final class CheckpointsTest {
         restart();
         assertEquals(List.of("0-24", "31-35", "inprogress_36"), left());
     }
+
+    @Test
+    void aTransferHoldsAtMost512MibOfLogMoreThanItsSnapshot() throws IOException {
+        apply(1, 7);
+        checkpoints.take(new Position(1, 7));
+        assertTrue(checkpoints.isDue(8, (512 << 20) + 100));
+        assertFalse(checkpoints.isFull(8));
+        assertTrue(checkpoints.isDue(9, 1 << 20));
+        assertTrue(checkpoints.isFull(9));
+    }
 }
