@@ -12,7 +12,7 @@ final class HistoryTexts {
     private static final List<String> COMMON = words("nil|1|2|-7|\"a\"|\"x 1 2 y\"|\"\"|[1 2]|123456789012345678");
     private static final List<String> RARE =
             words("true|false|007|-0|+1|1.5|1N|0x1f|1/2|9223372036854775808|:timed-out|:a/b"
-                    + "|:|nile|\"käse\"|\"a\\\"b\"|\"}{:type :ok}\"|\"a\tb\"|(1,2)|[1\t2]|[[1 nil] :k]|[[[[[[[[[1]]]]]]]]]|#{1}|[]"
+                    + "|:|nile|\"käse\"|\"a\\\"b\"|\"}{:type :ok}\"|\"a\tb\"|(1,2)|[1\t2]|[[1 nil] :k]|[[[[[[[[[1]]]]]]]]]|#{1}|#{2 1 2}|#{}|#{[1] #{:a}}|#{1]|# {1}|[]"
                     + "|{:type :ok}|#_1 2|3-41|:a-keyword-of-some-length|:another-keyword-of-some-length|:kä|\\}");
     private static final List<String> RARE_JSON = words("true|-0|1.5|1e3|9223372036854775808|\"käse\"|\"a\\\"b\"|[]|[1]"
             + "|[ 1 , null ]|[[1],2]|{\"type\":1}|\"2026-03-04T10:11:12Z\"");

@@ -3,10 +3,12 @@ package dev.minos.checker.txn;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.txn.internal.bank.Balances;
 import dev.minos.checker.txn.internal.bank.BankReads;
 import dev.minos.history.History;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,20 @@ public final class Bank {
      * @throws MalformedTransactionException if a read returned something other than balances or nil
      */
     public static CheckResult check(History history, Options options) {
-        BankReads reads = new BankReads(history);
+        return check(history, options, SearchBudget.unlimited());
+    }
+
+    /** The same, but unknown if it is not decided within the timeout. */
+    public static CheckResult check(History history, Options options, Duration timeout) {
+        try {
+            return check(history, options, SearchBudget.of(timeout));
+        } catch (SearchBudget.Exceeded spent) {
+            return CheckResult.unknown(spent.reason());
+        }
+    }
+
+    private static CheckResult check(History history, Options options, SearchBudget budget) {
+        BankReads reads = new BankReads(history, budget);
         if (reads.size() == 0) {
             return CheckResult.unknown("there is nothing to check: no read succeeded");
         }
@@ -71,6 +86,9 @@ public final class Bank {
         List<Anomaly> anomalies = new ArrayList<>();
         int right = History.NONE;
         for (int i = 0; i < reads.size(); i++) {
+            if (anomalies.isEmpty()) {
+                budget.step();
+            }
             Anomaly anomaly = anomaly(reads.get(i), total, options);
             right = known == null && reads.has(i, total) ? i : right;
             if (anomaly != null && reference != null && anomaly.name().equals(WRONG_TOTAL)) {

@@ -1,5 +1,6 @@
 package dev.minos.checker.txn;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.txn.internal.decide.Decision;
 import dev.minos.checker.txn.internal.observe.Observations;
 import dev.minos.history.History;
@@ -51,7 +52,13 @@ public final class Isolation {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("the timeout must be positive, but is " + timeout);
         }
-        Observations seen = Observations.of(history, model, initial);
-        return new IsolationResult(seen, levels, Decision.of(seen, levels, timeout));
+        long start = System.nanoTime();
+        try {
+            Observations seen = Observations.of(history, model, initial, SearchBudget.of(timeout));
+            return new IsolationResult(
+                    seen, levels, Decision.of(seen, levels, timeout.minusNanos(System.nanoTime() - start)));
+        } catch (SearchBudget.Exceeded spent) {
+            return new IsolationResult(levels, spent.reason());
+        }
     }
 }

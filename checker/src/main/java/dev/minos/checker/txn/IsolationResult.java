@@ -42,6 +42,17 @@ public final class IsolationResult {
         vacuous = !seen.hasReads();
     }
 
+    /** Of a check that ended before it had seen all transactions. */
+    IsolationResult(List<IsolationLevel> requested, String reason) {
+        this.requested = List.copyOf(requested);
+        this.reason = reason;
+        verdicts = Map.of();
+        anomalies = List.of();
+        found = warnings = List.of();
+        transactions = keys = 0;
+        vacuous = false;
+    }
+
     /** The number of anomalies of each listed name; empty if all are listed. */
     private static List<String> counts(List<Anomaly> listed, Map<String, Integer> direct) {
         Map<String, Integer> counts = new LinkedHashMap<>();

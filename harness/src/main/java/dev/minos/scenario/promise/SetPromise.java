@@ -12,13 +12,15 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.promise.internal.Findings;
 import dev.minos.scenario.promise.internal.NeedlessChanges;
 import dev.minos.scenario.promise.internal.Presence;
+import dev.minos.scenario.promise.internal.SetHistory;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,45 +35,38 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SetPromise {
     private static final Duration SEARCH = Duration.ofSeconds(10);
-    private static final String ADD = "add";
-    private static final String REMOVE = "remove";
-    private static final String IN = "in";
 
     private SetPromise() {}
 
     /** Checks the reads of one mode. */
     public static Verdict judge(History all, String mode, CheckOptions options) {
+        long deadline = System.nanoTime() + options.timeout().toNanos();
         History history = all.withReadsOf(mode);
         Findings findings = new Findings("elements");
         Presence presence = new Presence(history, options);
-        for (int i = 0; i < history.size(); i++) {
-            Operation operation = history.operation(i);
-            switch (operation.f()) {
-                case ADD -> presence.changes(i, element(operation), IN);
-                case REMOVE -> presence.changes(i, element(operation), null);
-                case Operation.READ -> {
-                    if (operation.outcome() == Outcome.OK) {
-                        String set = operation.key() + "/";
-                        presence.shows(i, key -> key.startsWith(set), shown(set, operation.result()));
-                    }
-                }
-                default -> throw new IllegalArgumentException("a set has no " + operation.f());
-            }
-        }
-        if (presence.sightings() == 0) {
+        Map<@Nullable Object, SetHistory> sets = SetHistory.of(history);
+        if (IntStream.range(0, history.size())
+                .noneMatch(i -> history.f(i).equals(Operation.READ) && history.outcome(i) == Outcome.OK)) {
             return Findings.nothing("no read in this mode succeeded");
         }
+        sets.forEach((key, set) -> set.addTo(presence, key + "/"));
         presence.judge(findings, SetPromise::reworded);
         Verdict elements = findings.verdict();
+        Duration left = Duration.ofNanos(Math.max(1, Math.min(SEARCH.toNanos(), deadline - System.nanoTime())));
         return elements instanceof Verdict.Linearizable
-                ? together(NeedlessChanges.removeFrom(history), elements, options)
+                ? together(
+                        NeedlessChanges.removeFrom(history, sets.values()),
+                        elements,
+                        options.withModel(new Sets(sets)).withTimeout(left))
                 : elements;
     }
 
     /** The counterexample of an element's register, with the key, the element and the operations of its set. */
     private static Counterexample reworded(Counterexample found) {
         Operation culprit = found.culprit();
-        String name = String.valueOf(found.key()).substring((culprit.key() + "/").length());
+        String name = String.valueOf(found.key())
+                .substring((culprit.key() + "/").length())
+                .replace(SetHistory.NO_STRING, "");
         String element = Phrases.value(found.operations().stream()
                 .flatMap(op -> named(op, name))
                 .findFirst()
@@ -106,23 +101,8 @@ public final class SetPromise {
                 .map(Object.class::cast);
     }
 
-    /** An element of one set is another than the same element of another set. */
-    private static String element(Operation operation) {
-        return operation.key() + "/" + operation.argument();
-    }
-
-    private static Map<String, String> shown(String set, @Nullable Object elements) {
-        Map<String, String> shown = new HashMap<>();
-        if (elements instanceof Collection<?> collection) {
-            collection.forEach(element -> shown.put(set + element, IN));
-        }
-        return shown;
-    }
-
     private static Verdict together(History history, Verdict elements, CheckOptions options) {
-        Duration patience = options.timeout().compareTo(SEARCH) < 0 ? options.timeout() : SEARCH;
-        Verdict whole =
-                Linearizability.check(history, options.withModel(new Sets()).withTimeout(patience));
+        Verdict whole = Linearizability.check(history, options);
         if (whole instanceof Verdict.Violated) {
             return whole;
         }
@@ -134,16 +114,23 @@ public final class SetPromise {
         return both.verdict();
     }
 
+    private record State(@Nullable Object key, BitSet members) {}
+
     /** A set to which elements are added and from which they are removed. */
-    static final class Sets implements Model<Set<Object>> {
+    private record Sets(Map<@Nullable Object, SetHistory> sets) implements Model<State> {
         @Override
         public String name() {
             return "set-with-remove";
         }
 
         @Override
-        public Set<Object> initial() {
-            return Set.of();
+        public State initial() {
+            return initialOf(null);
+        }
+
+        @Override
+        public State initialOf(@Nullable Object key) {
+            return new State(key, new BitSet());
         }
 
         @Override
@@ -152,23 +139,24 @@ public final class SetPromise {
         }
 
         @Override
-        public @Nullable Set<Object> step(Set<Object> state, Operation operation) {
-            Object element = operation.argument();
-            if (operation.f().equals(Operation.READ)) {
-                Object result = operation.result();
-                Set<Object> read = result instanceof Collection<?> collection ? new HashSet<>(collection) : Set.of();
-                return state.equals(read) ? state : null;
+        public @Nullable State step(State state, Operation operation) {
+            SetHistory set = Objects.requireNonNull(sets.get(operation.key()));
+            if (observes(operation)) {
+                return set.returned(operation, state.members) ? state : null;
             }
-            if (element == null || state.contains(element) == operation.f().equals(ADD)) {
-                return state;
-            }
-            Set<Object> changed = new HashSet<>(state);
-            if (operation.f().equals(ADD)) {
-                changed.add(element);
-            } else {
-                changed.remove(element);
-            }
-            return changed;
+            BitSet changed = (BitSet) state.members.clone();
+            changed.set(set.number(operation.argument()), operation.f().equals("add"));
+            return new State(state.key, changed);
+        }
+
+        @Override
+        public long bytes(State state) {
+            return Model.super.bytes(state) + state.members.size() / Byte.SIZE;
+        }
+
+        @Override
+        public String describe(State state) {
+            return Objects.requireNonNull(sets.get(state.key)).describe(state.members);
         }
 
         @Override

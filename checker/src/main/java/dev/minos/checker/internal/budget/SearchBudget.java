@@ -2,6 +2,8 @@ package dev.minos.checker.internal.budget;
 
 import dev.minos.checker.Finding;
 import dev.minos.checker.Limit;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,12 @@ public final class SearchBudget {
     /** {@code deadline} is a moment of {@code nanos}. */
     public static SearchBudget until(LongSupplier nanos, long deadline, long bytes) {
         return new SearchBudget(nanos, deadline, bytes, Long.MAX_VALUE, null);
+    }
+
+    /** Only a time limit, from now on. */
+    public static SearchBudget of(Duration timeout) {
+        long start = System.nanoTime();
+        return until(() -> System.nanoTime() - start, TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE);
     }
 
     /** The same budget, which also ends when {@code shared} passes; null never does. */

@@ -16,14 +16,14 @@ import java.util.Collection;
 final class Admission {
     private Admission() {}
 
-    static <S> void refuseUnknown(Model<S> model, History history, Partition partition) {
+    static <S> void refuseUnknown(Model<S> model, History history, Partition partition, long deadlineNanos) {
         boolean appends = ConfiguredModel.of(model).base() instanceof AppendModel;
         boolean isSet = ConfiguredModel.of(model).base() instanceof SetModel;
         for (int part = 0; appends && part < partition.size(); part++) {
             refuseLists(history, partition, part);
         }
         boolean[] tried = new boolean[history.functions().size()];
-        for (int op = 0; op < history.size(); op++) {
+        for (int op = 0; op < history.size() && System.nanoTime() - deadlineNanos <= 0; op++) {
             if ((appends || isSet) && tried[history.function(op)] && !isAppendWithResult(history, op)) {
                 continue; // These models take any value, as a text or an element.
             }

@@ -75,7 +75,7 @@ public final class InvariantCheck implements PartCheck.Decider {
                 .toArray();
         Tally tally = new Tally();
         Invariant.Result result =
-                invariant.check(history, operations, model.values().of(key), tally);
+                invariant.check(history, operations, model.values().of(key), tally, budget);
         tallies.put(part, tally);
         if (result.counterexample() != null) {
             budget.violationFound(0);

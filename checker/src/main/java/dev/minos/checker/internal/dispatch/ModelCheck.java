@@ -48,7 +48,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
         Partition partition = history.byKey();
-        Admission.refuseUnknown(model, history, partition);
+        Admission.refuseUnknown(model, history, partition, run.deadlineNanos());
         if (!model.perKey() && partition.size() > 1) {
             throw new IllegalArgumentException(
                     "the model " + model.name() + " is one object, but the operations of this history have "
@@ -79,7 +79,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
         boolean compact = engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof AppendModel;
-        Key key = new Key(part, operations(part, compact), budget, clock);
+        Key key = new Key(part, operations(part, compact, budget), budget, clock);
         KeyResult monitored = engine == Engine.SEARCH ? null : key.monitor(effort);
         if (monitored != null) {
             return engine == Engine.ALL ? key.compared(monitored) : monitored;
@@ -88,15 +88,16 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         if (outOfBounds != null) {
             return outOfBounds;
         }
-        return (compact ? new Key(part, operations(part, false), budget, clock) : key).search(effort);
+        return (compact ? new Key(part, operations(part, false, budget), budget, clock) : key).search(effort);
     }
 
     /** With {@code compact}, results are {@link StoredText}. */
-    private List<Operation> operations(int part, boolean compact) {
+    private List<Operation> operations(int part, boolean compact, SearchBudget budget) {
         List<Operation> operations = new ArrayList<>(partition.operations(part));
         Object key = PartCheck.key(history, partition, part);
         for (int j = 0; j < partition.operations(part); j++) {
             int op = partition.operation(part, j);
+            budget.step();
             operations.add(compact ? StoredText.compact(history, op, key) : history.operation(op));
         }
         return operations;

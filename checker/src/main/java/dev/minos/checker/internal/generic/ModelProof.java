@@ -47,7 +47,9 @@ public final class ModelProof<S> {
         boolean[] used = new boolean[h.size()];
         S state = model.initial();
         int latestInvocation = -1;
+        SearchBudget time = budget.withSteps(Long.MAX_VALUE);
         for (int op : order) {
+            time.step();
             if (used[op] || h.completed[op] < latestInvocation) {
                 return false;
             }

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.invariant;
 
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -80,7 +81,7 @@ public final class CounterBounds implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
         BigInteger start = BigInteger.valueOf(initial instanceof Long number ? number : 0);
         Sums begun = Sums.ZERO;
         Sums acknowledged = Sums.ZERO;
@@ -89,6 +90,7 @@ public final class CounterBounds implements Invariant {
         int misses = 0;
         int reads = 0;
         for (long event : events(history, operations)) {
+            budget.step();
             int op = (int) event;
             boolean begins = (int) (event >>> 32) == history.invoked(op);
             if (!isRead(history, op)) {

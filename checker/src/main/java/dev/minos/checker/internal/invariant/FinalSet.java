@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.invariant;
 
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -49,7 +50,7 @@ public final class FinalSet implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
         int last = -1;
         for (int op : operations) {
             if (history.f(op).equals(Operation.READ) && (last < 0 || history.completed(op) > history.completed(last))) {
@@ -61,6 +62,7 @@ public final class FinalSet implements Invariant {
         }
         Comparison comparison = new Comparison(history, history.operation(last), elements(initial));
         for (int op : operations) {
+            budget.step();
             if (history.f(op).equals("add")) {
                 comparison.add(op);
             }

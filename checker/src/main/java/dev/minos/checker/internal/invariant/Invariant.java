@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.invariant;
 
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.List;
@@ -54,8 +55,9 @@ public interface Invariant {
      * @param operations the operations of one key in the order of invocation
      * @param initial the key's initial value, null for the default
      * @param tally receives the key's figures and warnings
+     * @throws SearchBudget.Exceeded if the time runs out
      */
-    Result check(History history, int[] operations, @Nullable Object initial, Tally tally);
+    Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget);
 
     /** @throws IllegalArgumentException if the history has another function than these */
     static void requireFunctions(String model, History history, List<String> functions) {

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.jepsen;
 
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.CounterBounds;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Tally;
@@ -50,8 +51,8 @@ public final class FinalCounter implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
-        Adds adds = new Adds(history, operations, initial instanceof Long number ? number : 0);
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
+        Adds adds = new Adds(history, operations, initial instanceof Long number ? number : 0, budget);
         boolean marked = Arrays.stream(operations).anyMatch(op -> isRead(history, op) && history.isFinal(op));
         int[] reads = Arrays.stream(marked ? operations : lastAfterAllAdds(history, operations))
                 .filter(op -> isRead(history, op) && history.outcome(op) == Outcome.OK)
@@ -119,12 +120,13 @@ public final class FinalCounter implements Invariant {
         private final int[] indeterminate;
         private final SubsetSums sums;
 
-        Adds(History history, int[] operations, long initial) {
+        Adds(History history, int[] operations, long initial, SearchBudget budget) {
             this.history = history;
             this.initial = BigInteger.valueOf(initial);
             acknowledged = with(history, operations, Outcome.OK);
             indeterminate = with(history, operations, Outcome.INFO);
             sums = new SubsetSums(
+                    budget,
                     this.initial.add(sum(acknowledged.length)),
                     Arrays.stream(indeterminate)
                             .mapToObj(op -> CounterBounds.number(history, op))

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.jepsen;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Tally;
@@ -30,8 +31,8 @@ public final class FullSet implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
-        SetSweep sweep = new SetSweep(history, operations, FinalSet.elements(initial));
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
+        SetSweep sweep = new SetSweep(history, operations, FinalSet.elements(initial), budget);
         List<Element> all = sweep.elements();
         List<Element> stable = all.stream().filter(Element::isStable).toList();
         List<Element> lost = all.stream().filter(sweep::isLost).toList();

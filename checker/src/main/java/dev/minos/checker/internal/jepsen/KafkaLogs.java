@@ -7,6 +7,7 @@ import static dev.minos.checker.internal.jepsen.LogOperation.POLL;
 import static dev.minos.checker.internal.jepsen.LogOperation.SEND;
 import static dev.minos.checker.internal.jepsen.LogOperation.SUBSCRIBE;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Invariant.Result;
 import dev.minos.checker.internal.invariant.Tally;
@@ -60,8 +61,8 @@ public final class KafkaLogs implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
-        return new Check(history, tally).of(operations);
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
+        return new Check(history, tally).of(operations, budget);
     }
 
     private static final class Check {
@@ -87,7 +88,7 @@ public final class KafkaLogs implements Invariant {
             this.commits = new CommittedOffsets(history, findings);
         }
 
-        Result of(int[] operations) {
+        Result of(int[] operations, SearchBudget budget) {
             tally.count(
                     "attempt",
                     Arrays.stream(operations)
@@ -96,12 +97,17 @@ public final class KafkaLogs implements Invariant {
             Arrays.stream(operations)
                     .boxed()
                     .sorted(Comparator.comparingInt(history::completed))
-                    .forEach(op -> collect(op, LogOperation.of(history.operation(op))));
+                    .forEach(op -> {
+                        budget.step();
+                        collect(op, LogOperation.of(history.operation(op)));
+                    });
             for (int op : operations) {
+                budget.step();
                 follow(op, LogOperation.of(history.operation(op)));
             }
             int untested = 0;
             for (var log : logs.entrySet()) {
+                budget.look();
                 log.getValue().checkPolled();
                 untested += log.getValue()
                         .checkAcknowledged(Math.max(lastBarePoll, lastPolls.getOrDefault(log.getKey(), -1)));

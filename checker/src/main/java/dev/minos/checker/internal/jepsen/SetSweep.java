@@ -1,27 +1,29 @@
 package dev.minos.checker.internal.jepsen;
 
-import dev.minos.checker.internal.invariant.FinalSet;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import java.util.ArrayDeque;
+import dev.minos.history.internal.column.Members;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds, for each element of a set, the last read that contains it, the last that lacks it, and the operation that made
  * it known. Only reads that end after an element's first add began count for it. One thread.
  *
- * <p>Reads are visited from the last to begin to the first. Elements that no visited read lacks wait in the order of
- * their adds, so those for which a read counts are a prefix. Each element of that prefix is either in the read or leaves
- * the queue for good. The time is therefore linear in the number of adds plus the total size of the reads.
+ * <p>A sweep visits an element only at the first read that counts for it after its presence has changed. One sweep goes
+ * from the last read to begin to the first, and finds the last reads. Another goes by completion, and finds the first.
  */
 final class SetSweep {
     /** Operations are numbers in the history, which ascend with their invocations, or {@link History#NONE}. */
@@ -31,7 +33,7 @@ final class SetSweep {
         int knownBy = History.NONE;
         int lastPresent = History.NONE;
         int lastAbsent = History.NONE;
-        private int visitedBy = History.NONE;
+        private int number;
         private boolean onlyFailed;
 
         Element(@Nullable Object value, int add) {
@@ -53,16 +55,17 @@ final class SetSweep {
     private final List<Element> elements = new ArrayList<>();
     private final Map<@Nullable Object, Element> byValue = new HashMap<>();
 
-    /** Values, each with the earliest read that shows the oddity. */
+    /** Values, each with an early read that shows the oddity. */
     private final Map<@Nullable Object, Integer> unexpected = new LinkedHashMap<>();
 
     private final Map<@Nullable Object, Integer> duplicated = new LinkedHashMap<>();
 
     /** @param operations adds and successful reads, in the order of invocation */
-    SetSweep(History history, int[] operations, Collection<?> initial) {
+    SetSweep(History history, int[] operations, Collection<?> initial, SearchBudget budget) {
         this.history = history;
         initial.forEach(value -> element(value, History.NONE));
         for (int op : operations) {
+            budget.step();
             if (!isRead(op)) {
                 Element element = element(history.values().get(history.argument(op)), op);
                 element.onlyFailed &= history.outcome(op) == Outcome.FAIL;
@@ -71,13 +74,10 @@ final class SetSweep {
                 }
             }
         }
-        Deque<Element> waiting = new ArrayDeque<>(elements);
-        for (int i = operations.length - 1; i >= 0; i--) {
-            if (isRead(operations[i])) {
-                visitPresent(operations[i]);
-                visitAbsent(operations[i], waiting);
-            }
-        }
+        List<Integer> reads =
+                Arrays.stream(operations).filter(this::isRead).boxed().toList();
+        sweep(reads.stream().sorted(Comparator.reverseOrder()).toList(), budget);
+        sweep(reads.stream().sorted(Comparator.comparingInt(history::completed)).toList(), budget);
     }
 
     /** In the order of their first adds. */
@@ -126,6 +126,7 @@ final class SetSweep {
         Element element = byValue.get(value);
         if (element == null) {
             element = new Element(value, add);
+            element.number = elements.size();
             byValue.put(value, element);
             elements.add(element);
         }
@@ -142,32 +143,46 @@ final class SetSweep {
         return element.isInitial() || history.invoked(element.add) < history.completed(read);
     }
 
-    private void visitPresent(int read) {
-        Object result = history.values().get(history.result(read));
-        for (Object value : result instanceof Collection<?> values ? values : FinalSet.elements(result)) {
-            Element element = byValue.get(value);
-            if (element == null || !counts(read, element)) {
-                unexpected.put(value, read);
-            } else if (element.visitedBy == read) {
-                duplicated.put(value, read);
-            } else {
-                element.visitedBy = read;
-                element.lastPresent = Math.max(element.lastPresent, read);
-                know(element, read);
+    private void sweep(List<Integer> reads, SearchBudget budget) {
+        BitSet present = new BitSet();
+        BitSet due = new BitSet();
+        due.set(0, elements.size());
+        Members before = Members.NONE;
+        for (int read : reads) {
+            budget.look();
+            Members now = new Members(history.values().get(history.result(read)));
+            List<?> appeared = now.minus(before);
+            appeared.stream()
+                    .filter(value -> !isExpected(value, read))
+                    .forEach(value -> unexpected.merge(value, read, Math::min));
+            now.duplicates().stream()
+                    .filter(value -> isExpected(value, read))
+                    .forEach(value -> duplicated.merge(value, read, Math::min));
+            for (Object value :
+                    Stream.concat(appeared.stream(), before.minus(now).stream()).toList()) {
+                Element element = byValue.get(value);
+                if (element != null) {
+                    present.flip(element.number);
+                    due.set(element.number);
+                }
             }
+            // Elements are in the order of their adds, so those for which a read counts are a prefix.
+            for (int i = due.nextSetBit(0); i >= 0 && counts(read, elements.get(i)); i = due.nextSetBit(i)) {
+                due.clear(i);
+                Element element = elements.get(i);
+                if (present.get(i)) {
+                    element.lastPresent = Math.max(element.lastPresent, read);
+                    know(element, read);
+                } else {
+                    element.lastAbsent = Math.max(element.lastAbsent, read);
+                }
+            }
+            before = now;
         }
     }
 
-    private void visitAbsent(int read, Deque<Element> waiting) {
-        Deque<Element> present = new ArrayDeque<>();
-        while (!waiting.isEmpty() && counts(read, waiting.getFirst())) {
-            Element element = waiting.removeFirst();
-            if (element.visitedBy == read) {
-                present.addFirst(element);
-            } else {
-                element.lastAbsent = read;
-            }
-        }
-        present.forEach(waiting::addFirst);
+    private boolean isExpected(@Nullable Object value, int read) {
+        Element element = byValue.get(value);
+        return element != null && counts(read, element);
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.jepsen;
 
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.budget.SearchBudget;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The values that a base plus any subset of some deltas can have. Immutable.
+ * The values that a base plus any subset of some deltas can have. One thread.
  *
  * <p>Subset sum is NP-hard, but a test's deltas are few or small. The sums are kept as sorted ranges, in units of the
  * deltas' greatest common divisor and counted from the least sum, so that small deltas soon leave one range. k equal
@@ -34,7 +35,10 @@ final class SubsetSums {
 
     private final boolean complete;
 
-    SubsetSums(BigInteger base, List<BigInteger> deltas) {
+    private final SearchBudget budget;
+
+    SubsetSums(SearchBudget budget, BigInteger base, List<BigInteger> deltas) {
+        this.budget = budget;
         SortedMap<BigInteger, Integer> sizes = new TreeMap<>();
         deltas.stream()
                 .filter(delta -> delta.signum() != 0)
@@ -60,6 +64,7 @@ final class SubsetSums {
         int list = 0;
         long steps = 0;
         for (long bundle : bundles) {
+            budget.look();
             list += ranges[list].length / 2 > MAX_RANGES ? 1 : 0;
             if (list == ranges.length || steps > MAX_STEPS) {
                 return false;
@@ -113,6 +118,7 @@ final class SubsetSums {
     private boolean contains(long units) {
         long[] second = ranges[1];
         for (int i = 0; i < second.length; i += 2) {
+            budget.step();
             int found = Arrays.binarySearch(ranges[0], units - second[i + 1]);
             int next = -found - 1;
             if (found >= 0 || next % 2 == 1 || (next < ranges[0].length && ranges[0][next] <= units - second[i])) {

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.jepsen;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.model.Drains;
@@ -85,8 +86,9 @@ public final class TotalQueue implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
-        Ledger ledger = new Ledger(history, operations, initial instanceof Collection<?> given ? given : List.of());
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
+        Ledger ledger =
+                new Ledger(history, operations, initial instanceof Collection<?> given ? given : List.of(), budget);
         ledger.report(tally);
         return ledger.result(tally);
     }
@@ -97,7 +99,7 @@ public final class TotalQueue implements Invariant {
         private final int[] operations;
         private final Map<@Nullable Object, Element> elements = new LinkedHashMap<>();
 
-        Ledger(History history, int[] operations, Collection<?> initial) {
+        Ledger(History history, int[] operations, Collection<?> initial, SearchBudget budget) {
             this.history = history;
             this.operations = operations;
             for (Object value : initial) {
@@ -108,6 +110,7 @@ public final class TotalQueue implements Invariant {
             }
             int empty = 0;
             for (int op : operations) {
+                budget.step();
                 if (is(op, ENQUEUE)) {
                     enqueue(history.operation(op));
                 } else if (is(op, DEQUEUE) && history.outcome(op) == Outcome.OK && history.result(op) == Values.NULL) {

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.jepsen;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.history.History;
@@ -36,13 +37,14 @@ public final class UniqueIds implements Invariant {
     }
 
     @Override
-    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally) {
+    public Result check(History history, int[] operations, @Nullable Object initial, Tally tally, SearchBudget budget) {
         // Equal ids have equal numbers, so sorting by number brings them together.
         long[] acknowledged = Arrays.stream(operations)
                 .filter(op -> history.outcome(op) == Outcome.OK)
                 .mapToLong(op -> (long) history.result(op) << 32 | op)
                 .sorted()
                 .toArray();
+        budget.look();
         List<Duplicate> duplicates = duplicates(acknowledged);
         tally.count("attempted", operations.length);
         tally.count("acknowledged", acknowledged.length);

@@ -6,12 +6,12 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import dev.minos.history.internal.column.Members;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -171,13 +171,11 @@ public final class Doubts {
                 continue;
             }
             seen.set(history.result(read));
-            Set<@Nullable Object> elements = new HashSet<>();
-            for (Object element : history.values().get(history.result(read)) instanceof List<?> all ? all : List.of()) {
-                if (!elements.add(element)) {
-                    warnings.add(name(history, read) + " holds " + Phrases.shortened(Phrases.value(element))
-                            + " more than once; the check ignores duplicates, but a set has none");
-                    return;
-                }
+            List<?> twice = new Members(history.values().get(history.result(read))).duplicates();
+            if (!twice.isEmpty()) {
+                warnings.add(name(history, read) + " holds " + Phrases.shortened(Phrases.value(twice.get(0)))
+                        + " more than once; the check ignores duplicates, but a set has none");
+                return;
             }
         }
     }

@@ -2,7 +2,6 @@ package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.generic.ModelProof;
-import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.Drains;
@@ -11,6 +10,7 @@ import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.model.SetModel;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.Members;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -57,8 +57,7 @@ final class Replay {
             return operation -> text(text, operation);
         }
         if (model.base() instanceof SetModel) {
-            Set<@Nullable Object> set = new HashSet<>((Collection<?>) initial);
-            return operation -> set(set, operation);
+            return new GrowOnlySet((Collection<?>) initial)::apply;
         }
         if (model.base() instanceof QueueModel) {
             return new Queue((Collection<?>) initial)::apply;
@@ -84,12 +83,23 @@ final class Replay {
         return true;
     }
 
-    private static boolean set(Set<@Nullable Object> set, Operation operation) {
-        if (operation.f().equals(Operation.READ)) {
-            return set.equals(FinalSet.elements(operation.result()));
+    private static final class GrowOnlySet {
+        private final Set<@Nullable Object> set;
+        private Members verified = Members.NONE;
+
+        GrowOnlySet(Collection<?> initial) {
+            set = new HashSet<>(initial);
         }
-        Boolean isNew = set.add(operation.argument());
-        return !SetModel.reportsNovelty(operation) || isNew.equals(operation.result());
+
+        boolean apply(Operation operation) {
+            if (operation.f().equals(Operation.READ)) {
+                Members before = verified;
+                verified = new Members(operation.result());
+                return verified.size() == set.size() && set.containsAll(verified.minus(before));
+            }
+            Boolean isNew = set.add(operation.argument());
+            return !SetModel.reportsNovelty(operation) || isNew.equals(operation.result());
+        }
     }
 
     private static final class Queue {

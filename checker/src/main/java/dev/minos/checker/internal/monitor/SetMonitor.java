@@ -6,6 +6,7 @@ import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.model.SetModel;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
+import dev.minos.history.internal.column.Members;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -41,7 +42,6 @@ final class SetMonitor implements Monitor {
         int reader = -1;
 
         int level = UNSEEN;
-        int lastReader = -1;
     }
 
     private final Subject subject;
@@ -50,12 +50,14 @@ final class SetMonitor implements Monitor {
     /** Of a read: how many elements it has beyond the initial ones. */
     private final int[] sizes;
 
+    private Members lastRead;
     private @Nullable Violation violation;
     private Kind kind = Kind.OTHER;
 
     SetMonitor(Subject subject) {
         this.subject = subject;
         this.initial = new HashSet<>((Collection<?>) subject.initial());
+        this.lastRead = new Members(initial);
         this.sizes = new int[subject.size()];
     }
 
@@ -130,32 +132,39 @@ final class SetMonitor implements Monitor {
 
     private @Nullable Finding read(int op) {
         subject.budget().look();
-        List<Element> seen = new ArrayList<>();
-        Object result = subject.operation(op).result();
-        for (Object value : result instanceof Collection<?> many ? many : FinalSet.elements(result)) {
+        Members now = new Members(subject.operation(op).result());
+        for (Object value : now.minus(lastRead)) {
             Element element = elements.get(value);
-            if (element == null ? !initial.contains(value) : element.first < 0) {
+            if (element == null || element.first < 0) {
                 return no(op, -1, "contains " + Subject.quoted(value) + ", which was never added");
             }
-            if (element != null && element.lastReader != op) {
-                element.lastReader = op;
-                seen.add(element);
-            }
         }
-        Set<@Nullable Object> contents = initial.isEmpty() ? initial : contents(op);
-        for (Object value : initial) {
-            if (!contents.contains(value)) {
+        for (Object value : lastRead.minus(now)) {
+            if (initial.contains(value)) {
                 return no(op, -1, "lacks " + Subject.quoted(value) + ", which is in the initial set");
             }
         }
-        sizes[op] = seen.size();
-        for (Element element : seen) {
-            if (seen.size() < element.level) {
-                element.level = seen.size();
-                element.reader = op;
+        sizes[op] = now.size() - initial.size();
+        lastRead = now;
+        return null;
+    }
+
+    private void findSmallestReaders() {
+        Members smaller = Members.NONE;
+        for (int op : Subject.sortedBy(sizes.length, read -> sizes[read])) {
+            if (sizes[op] > 0) {
+                subject.budget().look();
+                Members now = new Members(subject.operation(op).result());
+                for (Object value : now.minus(smaller)) {
+                    Element element = elements.get(value);
+                    if (element != null && element.reader < 0) {
+                        element.level = sizes[op];
+                        element.reader = op;
+                    }
+                }
+                smaller = now;
             }
         }
-        return null;
     }
 
     private Set<@Nullable Object> contents(int read) {
@@ -164,6 +173,7 @@ final class SetMonitor implements Monitor {
 
     /** The reads form a chain if each has all elements that any read of at most its size has. */
     private @Nullable Finding chain() {
+        findSmallestReaders();
         int[] upTo = new int[elements.size() + 1];
         elements.values().stream().filter(element -> element.reader >= 0).forEach(element -> upTo[element.level]++);
         for (int size = 1; size < upTo.length; size++) {

@@ -7,7 +7,11 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,15 @@ public final class ValueTable {
     /** The tag of a string in {@link LongStrings}; its buffer's number and its length follow. */
     private static final byte SHARED = '*';
 
+    /** The tags of a list and a set that are stored as a {@link NumberedList}. */
+    private static final byte LONG_LIST = '[';
+
+    private static final byte LONG_SET = '#';
+    private static final int FEWEST_NUMBERED = 32;
+
+    /** The elements of all long lists and sets. */
+    private @Nullable ValueTable elements;
+
     private final LongStrings longStrings;
     private final byte[] scratch = new byte[24];
     private byte[] arena;
@@ -29,7 +42,7 @@ public final class ValueTable {
 
     private int size;
 
-    private boolean isEdn;
+    boolean isEdn;
     /** Open addressing: the upper half of the hash, then the value's number + 1; 0 is free. Empty in a frozen table. */
     private long[] slots;
 
@@ -43,6 +56,7 @@ public final class ValueTable {
 
     private ValueTable(ValueTable from) {
         longStrings = from.longStrings.frozen();
+        elements = from.elements == null ? null : from.elements.frozen();
         arena = from.arena;
         starts = from.starts;
         size = from.size;
@@ -64,6 +78,10 @@ public final class ValueTable {
             long place = place(id);
             return new String(longStrings.buffer((int) (place >>> 32)), 0, (int) place, StandardCharsets.UTF_8);
         }
+        if (isNumbered(id)) {
+            NumberedList list = new NumberedList(Objects.requireNonNull(elements), arena, starts[id] + 1);
+            return arena[starts[id]] == LONG_SET ? new LazySet(list) : list;
+        }
         Object value = ValueCodec.decode(arena, starts[id], starts[id + 1]);
         return isEdn && (arena[starts[id]] == ValueCodec.LIST || arena[starts[id]] == ValueCodec.SET)
                 ? EdnVector.marked(value)
@@ -73,13 +91,23 @@ public final class ValueTable {
     /** The values come from EDN, and messages should print them that way. */
     public void markAsEdn() {
         isEdn = true;
+        if (elements != null) {
+            elements.markAsEdn();
+        }
+    }
+
+    private boolean isNumbered(int id) {
+        return arena[starts[id]] == LONG_LIST || arena[starts[id]] == LONG_SET;
     }
 
     /** The number of a value, -1 if it is not here. Looks at each. */
     public int find(@Nullable Object value) {
         byte[] encoded = ValueCodec.encode(value);
+        Object canonical = Values.canonical(value);
         for (int id = 0; id < size; id++) {
-            if (holds(id, encoded[0], encoded, 1, encoded.length)) {
+            if (isNumbered(id)
+                    ? Objects.equals(canonical, get(id))
+                    : holds(id, encoded[0], encoded, 1, encoded.length)) {
                 return id;
             }
         }
@@ -121,8 +149,42 @@ public final class ValueTable {
         if (value instanceof Long number) {
             return internLong(number);
         }
-        byte[] encoded = ValueCodec.encode(value);
+        PackedSteps steps = PackedSteps.of(value);
+        if (steps == null && (value instanceof List || value instanceof Set)) {
+            Collection<?> many = value instanceof LazySet set ? set.listed : (Collection<?>) value;
+            int[] numbers = many.size() < FEWEST_NUMBERED ? new int[0] : numbers(many);
+            numbers = value instanceof Set ? sortedDistinct(numbers) : numbers;
+            if (numbers.length >= FEWEST_NUMBERED) {
+                byte[] runs = NumberedList.encode(numbers);
+                return intern(value instanceof Set ? LONG_SET : LONG_LIST, runs, 0, runs.length);
+            }
+        }
+        byte[] encoded = steps == null ? ValueCodec.encode(value) : steps.bytes;
         return internEncoded(encoded, 0, encoded.length);
+    }
+
+    private int[] numbers(Collection<?> many) {
+        ValueTable table = elements == null ? new ValueTable() : elements;
+        elements = table;
+        table.isEdn = isEdn;
+        Object[] all = many.toArray();
+        int[] numbers = new int[all.length];
+        for (int i = 0; i < all.length; i++) {
+            numbers[i] = table.intern(all[i]);
+        }
+        return numbers;
+    }
+
+    private static int[] sortedDistinct(int[] numbers) {
+        BitSet distinct = new BitSet();
+        for (int number : numbers) {
+            distinct.set(number);
+        }
+        int[] sorted = new int[distinct.cardinality()];
+        for (int i = 0; i < sorted.length; i++) {
+            sorted[i] = distinct.nextSetBit(i == 0 ? 0 : sorted[i - 1] + 1);
+        }
+        return sorted;
     }
 
     /** Interns the string whose UTF-8 bytes are {@code buffer[from, to)}. */

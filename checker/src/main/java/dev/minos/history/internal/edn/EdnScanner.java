@@ -1,6 +1,7 @@
 package dev.minos.history.internal.edn;
 
 import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.column.LazySet;
 import dev.minos.history.internal.column.PackedSteps;
 import dev.minos.history.internal.column.StepScanner;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Scans the EDN that most events consist of, straight from bytes: nil, booleans, whole numbers, keywords, ASCII strings
- * without escapes, and vectors and lists of these. It gives the same values as {@link EdnReader}, and gives up on anything
+ * without escapes, and vectors, lists and sets of these. It gives the same values as {@link EdnReader}, and gives up on anything
  * else, malformed or not. One thread.
  */
 public final class EdnScanner {
@@ -119,6 +120,7 @@ public final class EdnScanner {
             case '"' -> skipString() ? new String(bytes, from, at - 1 - from, StandardCharsets.ISO_8859_1) : UNUSUAL;
             case '[' -> list(']', depth);
             case '(' -> list(')', depth);
+            case '#' -> from < end && bytes[from] == '{' ? list('}', depth) : UNUSUAL;
             case 'n' -> skip("nil") ? null : UNUSUAL;
             case 't' -> skip("true") ? true : UNUSUAL;
             case 'f' -> skip("false") ? false : UNUSUAL;
@@ -133,7 +135,7 @@ public final class EdnScanner {
         if (depth == DEEPEST) {
             return UNUSUAL;
         }
-        at++;
+        at += closer == '}' ? 2 : 1;
         List<@Nullable Object> elements = new ArrayList<>(2);
         while (skipToForm() != closer) {
             Object element = form(depth + 1);
@@ -143,7 +145,7 @@ public final class EdnScanner {
             elements.add(element);
         }
         at++;
-        return Collections.unmodifiableList(elements);
+        return closer == '}' ? new LazySet(elements) : Collections.unmodifiableList(elements);
     }
 
     private boolean skipString() {

@@ -2,6 +2,7 @@ package dev.minos.history.internal.edn;
 
 import dev.minos.history.EdnText;
 import dev.minos.history.internal.column.EdnVector;
+import dev.minos.history.internal.column.NumberedList;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +18,10 @@ public final class ValueText {
     }
 
     private static boolean isEdn(@Nullable Object value) {
-        if (value instanceof EdnText || value instanceof EdnVector || value instanceof Set) {
+        if (value instanceof EdnText
+                || value instanceof EdnVector
+                || value instanceof Set
+                || (value instanceof NumberedList list && list.isEdn())) {
             return true;
         }
         if (value instanceof Map<?, ?> map) {

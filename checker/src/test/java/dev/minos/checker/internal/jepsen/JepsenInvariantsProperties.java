@@ -10,6 +10,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.history.History;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ class JepsenInvariantsProperties {
             deltas.add(BigInteger.valueOf(delta));
             List.copyOf(sums).forEach(sum -> sums.add(sum + delta));
         }
-        SubsetSums found = new SubsetSums(BigInteger.valueOf(7), deltas);
+        SubsetSums found = new SubsetSums(SearchBudget.unlimited(), BigInteger.valueOf(7), deltas);
         for (long value = -500; value < 500; value++) {
             assertEquals(
                     sums.contains(value) ? Validity.VALID : Validity.INVALID, found.allows(BigInteger.valueOf(value)));
@@ -104,6 +105,6 @@ class JepsenInvariantsProperties {
         for (int power = 0; power < count; power++) {
             deltas.add(BigInteger.valueOf(3).pow(power));
         }
-        return new SubsetSums(BigInteger.ZERO, deltas);
+        return new SubsetSums(SearchBudget.unlimited(), BigInteger.ZERO, deltas);
     }
 }

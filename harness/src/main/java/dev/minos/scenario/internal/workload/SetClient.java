@@ -54,9 +54,8 @@ final class SetClient implements WorkloadClients.Client {
 
         /** Added by this client and not removed by it. */
         private List<String> own() {
-            return there.stream()
-                    .filter(element -> element.startsWith(session.number() + "-"))
-                    .toList();
+            String prefix = session.number() + "-";
+            return there.stream().filter(element -> element.startsWith(prefix)).toList();
         }
 
         void added(String element) {

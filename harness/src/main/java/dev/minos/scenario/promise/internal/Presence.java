@@ -30,10 +30,12 @@ import org.jspecify.annotations.Nullable;
  * it beside.
  */
 public final class Presence {
+    private final long startNanos = System.nanoTime();
     private final History history;
     private final CheckOptions options;
     private final List<Change> changes = new ArrayList<>();
     private final List<Sighting> sightings = new ArrayList<>();
+    private final Map<String, List<Sighting>> ofOneKey = new HashMap<>();
 
     /**
      * Something that changes a key.
@@ -67,6 +69,12 @@ public final class Presence {
         sightings.add(new Sighting(row, coverage, shown));
     }
 
+    /** The same for one key, of a caller that chooses the answers for each key itself; null if the key was absent. */
+    void shows(int row, String key, @Nullable String value) {
+        ofOneKey.computeIfAbsent(key, unused -> new ArrayList<>())
+                .add(new Sighting(row, any -> true, value == null ? Map.of() : Map.of(key, value)));
+    }
+
     public int sightings() {
         return sightings.size();
     }
@@ -78,12 +86,13 @@ public final class Presence {
 
     /** The same for a caller whose keys and values are not those of the history, and who rewords the counterexamples. */
     public void judge(Findings findings, UnaryOperator<Counterexample> wording) {
-        long deadline = System.nanoTime() + options.timeout().toNanos();
+        long deadline = startNanos + options.timeout().toNanos();
         Map<String, List<Change>> byKey = new HashMap<>();
         changes.forEach(change ->
                 byKey.computeIfAbsent(change.key(), unused -> new ArrayList<>()).add(change));
         sightings.forEach(sighting ->
                 sighting.shown().keySet().forEach(key -> byKey.computeIfAbsent(key, unused -> new ArrayList<>())));
+        ofOneKey.keySet().forEach(key -> byKey.putIfAbsent(key, List.of()));
         byKey.keySet().stream().sorted().forEach(key -> findings.add(judge(key, byKey.get(key), deadline, wording)));
     }
 
@@ -108,7 +117,7 @@ public final class Presence {
                 events.add(new Event(history.completed(change.row()), change.row(), to -> to.ok(process)));
             }
         }
-        for (Sighting sighting : sightings) {
+        for (Sighting sighting : ofOneKey.getOrDefault(key, sightings)) {
             if (sighting.coverage().covers(key)) {
                 int process = history.process(sighting.row());
                 events.add(new Event(

@@ -8,6 +8,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
 import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.system.Guarantee;

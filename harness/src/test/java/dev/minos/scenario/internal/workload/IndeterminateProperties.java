@@ -11,6 +11,7 @@ import dev.minos.history.Outcome;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.promise.internal.NeedlessChanges;
+import dev.minos.scenario.promise.internal.SetHistory;
 import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,11 @@ final class IndeterminateProperties {
         History history = anything(SET, new SplittableRandom(seed));
         assertEquals(
                 isExplained(SET, operations(history), List.of()),
-                isExplained(SET, operations(NeedlessChanges.removeFrom(history)), List.of()));
+                isExplained(
+                        SET,
+                        operations(NeedlessChanges.removeFrom(
+                                history, SetHistory.of(history).values())),
+                        List.of()));
     }
 
     private static List<Operation> operations(History history) {

@@ -61,7 +61,7 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
     HistoryJudge.Found check(
             String model, History history, Format format, @Nullable InitialOption initial, Duration timeout) {
         if (model.equals(BANK)) {
-            CheckResult result = Bank.check(history, bank);
+            CheckResult result = Bank.check(history, bank, timeout);
             boolean alone = result.operations() == 1 && bank.total() == null;
             return new HistoryJudge.Found(
                     result, 0, null, false, alone ? "one read has no total to be compared with" : null);

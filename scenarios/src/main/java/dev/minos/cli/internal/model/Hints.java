@@ -10,6 +10,7 @@ import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.Members;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ public final class Hints {
             "set", List.of("set-full", "set-final"),
             "counter", List.of("counter-bounds", "counter-final"));
 
-    /** An invariant's check cannot be interrupted, so on a larger history the trials would multiply its time. */
+    /** On a larger history, the trials would multiply the time of an invariant's check. */
     private static final int MAX_INVARIANT_OPERATIONS = 200_000;
 
     private static final int RECENT_FAILURES = 3;
@@ -170,7 +172,7 @@ public final class Hints {
 
     /** One of the suspects that took effect, if the key passes when all their outcomes are unknown. */
     private @Nullable Operation tookEffect(Predicate<Operation> suspect) {
-        if (operations.stream().noneMatch(suspect)) {
+        if (trials.isOver() || operations.stream().noneMatch(suspect)) {
             return null;
         }
         for (KeyResult key : trials.check(Rewrites.withIndeterminate(operations, suspect), trials.model())) {
@@ -192,11 +194,11 @@ public final class Hints {
         Object initial = Models.beginning(trials.model());
         List<Object> values = new ArrayList<>();
         scalars(initial, values);
-        for (Operation op : operations) {
-            for (Object value : new Object[] {op.argument(), op.expected(), op.result(), op.actual()}) {
-                scalars(value, values);
-            }
-        }
+        scalars(
+                Members.union(operations.stream()
+                        .flatMap(op -> Stream.of(op.argument(), op.expected(), op.result(), op.actual()))
+                        .toList()),
+                values);
         Map<@Nullable Object, Object> first = new HashMap<>();
         for (Object value : values) {
             Object other = first.putIfAbsent(Rewrites.oneNumberType(value), value);

@@ -4,12 +4,12 @@ import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.Members;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -129,14 +129,15 @@ final class InitialGuesses {
 
     /** The elements that came out and never went in, in the order in which they came out; null if there are none. */
     private static @Nullable Object neverAdded(List<Operation> responses, List<Operation> operations) {
-        Set<@Nullable Object> elements = new LinkedHashSet<>();
+        List<Collection<?>> results = new ArrayList<>();
         for (Operation op : responses) {
             if (op.result() instanceof Collection<?> many && !op.f().endsWith("queue")) {
-                elements.addAll(many);
+                results.add(many);
             } else if (op.f().equals("dequeue") && op.result() != null) {
-                elements.add(op.result());
+                results.add(List.of(op.result()));
             }
         }
+        Set<@Nullable Object> elements = Members.union(results);
         operations.forEach(op -> elements.remove(op.argument()));
         return elements.isEmpty() ? null : new ArrayList<>(elements);
     }

@@ -69,6 +69,10 @@ final class Trials {
         return wanted.compareTo(timeout) < 0 ? wanted : timeout;
     }
 
+    boolean isOver() {
+        return deadline - System.nanoTime() <= 0;
+    }
+
     int keys() {
         return keys.size();
     }

@@ -1,6 +1,7 @@
 package dev.minos.checker.txn.internal.bank;
 
 import dev.minos.checker.Anomaly.Evidence;
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -33,7 +34,7 @@ public final class BankReads {
 
     private int withAccounts;
 
-    public BankReads(History history) {
+    public BankReads(History history, SearchBudget budget) {
         this.history = history;
         rows = IntStream.range(0, history.size())
                 .filter(row ->
@@ -44,6 +45,7 @@ public final class BankReads {
                         history.outcome(row) != Outcome.FAIL && history.f(row).equals("transfer"))
                 .toArray();
         for (int row : rows) {
+            budget.step();
             Balances read = Balances.of(history, row);
             totals.add(read.total());
             withAccounts += read.byAccount().isEmpty() ? 0 : 1;

@@ -1,5 +1,6 @@
 package dev.minos.checker.txn.internal.observe;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.txn.TransactionModel;
 import dev.minos.history.History;
 import java.util.BitSet;
@@ -67,20 +68,23 @@ public final class Observations {
      * @throws IllegalArgumentException if a step does not fit the model, or a value goes to a key twice
      */
     public static Observations of(
-            History history, TransactionModel model, Function<@Nullable Object, @Nullable Object> initial) {
+            History history,
+            TransactionModel model,
+            Function<@Nullable Object, @Nullable Object> initial,
+            SearchBudget budget) {
         Symbols symbols = new Symbols(initial);
         Writes writes = new Writes(history, model, symbols);
         Names names = new Names(history, model, symbols, writes);
         ReadScan scan = model == TransactionModel.LIST_APPEND
                 ? new ListScan(history, symbols, writes, names)
                 : new RegisterScan(history, symbols, writes, names);
-        scan.run();
+        scan.run(budget);
         return new Observations(model, scan, names);
     }
 
     /** What some rows show on their own. A value that another row wrote tells nothing, and is among its findings. */
     public Observations select(int[] rows) {
-        return of(history.select(rows), model, initial);
+        return of(history.select(rows), model, initial, SearchBudget.unlimited());
     }
 
     private static int[] sortByCompletion(History history, BitSet ok) {

@@ -1,5 +1,6 @@
 package dev.minos.checker.txn.internal.observe;
 
+import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.history.History;
 import dev.minos.history.internal.column.StepCursor;
 import java.util.BitSet;
@@ -73,9 +74,10 @@ abstract sealed class ReadScan permits ListScan, RegisterScan {
         return new Read(row, position, key);
     }
 
-    final void run() {
+    final void run(SearchBudget budget) {
         BitSet ok = writes.okTransactions();
         for (int row = ok.nextSetBit(0); row >= 0; row = ok.nextSetBit(row + 1)) {
+            budget.step();
             StepCursor step = Steps.of(history, row);
             if (step != null) {
                 scan(row, step);
