@@ -94,6 +94,8 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <selenium.version>4.38.0</selenium.version>
 
+    <knossos.version>0.3.15</knossos.version>
+    <clojure.version>1.12.0</clojure.version>
     <japicmp.version>0.27.0</japicmp.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -349,6 +351,29 @@
       <id>long</id>
       <activation><property><name>minos.long</name><value>true</value></property></activation>
       <properties><excludedGroups/></properties>
+    </profile>
+    <!-- `mvn -N -Pknossos` copies Knossos to where ./minos finds it. Without -N, the modules would inherit these dependencies. -->
+    <profile>
+      <id>knossos</id>
+      <properties><knossos.repository>https://repo.clojars.org/</knossos.repository></properties>
+      <repositories><repository><id>clojars</id><url>${knossos.repository}</url></repository></repositories>
+      <dependencies>
+        <dependency><groupId>knossos</groupId><artifactId>knossos</artifactId><version>${knossos.version}</version></dependency>
+        <dependency><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>${clojure.version}</version></dependency>
+      </dependencies>
+      <build>
+        <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:copy-dependencies</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/knossos</outputDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The class path of japicmp, for compat/check. -->
     <profile>

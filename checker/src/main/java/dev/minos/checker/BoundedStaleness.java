@@ -33,7 +33,7 @@ public final class BoundedStaleness {
             throw new IllegalArgumentException("a staleness bound applies only to registers, not to the model "
                     + options.model().name());
         }
-        if (options.engine() == Engine.KNOSSOS) {
+        if (options.engine().needsKnossos()) {
             throw new IllegalArgumentException("the engine knossos cannot check a staleness bound");
         }
         for (int op = 0; op < history.size(); op++) {

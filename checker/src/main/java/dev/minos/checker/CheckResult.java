@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.knossos.Opinion;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,11 +91,13 @@ public final class CheckResult {
         if (verdict instanceof Verdict.Violated violated) {
             List<Anomaly> found =
                     violated.counterexamples().stream().map(naming).toList();
-            return new CheckResult(Validity.INVALID, verdict.operations(), found, null, verdict);
+            return Opinion.counted(
+                    new CheckResult(Validity.INVALID, verdict.operations(), found, null, verdict), verdict.keys());
         }
         String reason = verdict instanceof Verdict.Unknown unknown ? unknown.reason() : null;
         Validity validity = reason == null ? Validity.VALID : Validity.UNKNOWN;
-        return new CheckResult(validity, verdict.operations(), List.of(), reason, verdict);
+        return Opinion.counted(
+                new CheckResult(validity, verdict.operations(), List.of(), reason, verdict), verdict.keys());
     }
 
     /** The same result with one more named fact, such as the isolation levels that the history refutes. */

@@ -19,7 +19,13 @@ public enum Engine {
     /** Knossos, from a class path of the user's. */
     KNOSSOS,
     /** Every engine that applies; if two disagree, the key is unknown and the checker is wrong. */
-    ALL;
+    ALL,
+    /** {@link #AUTO}, then Knossos in the remaining time; a key on which they disagree is unknown. */
+    BOTH;
+
+    boolean needsKnossos() {
+        return this == KNOSSOS || this == BOTH;
+    }
 
     /** @throws IllegalArgumentException if there is none of that name, naming those that exist */
     public static Engine named(String name) {

@@ -38,7 +38,9 @@ public final class KnossosTimes {
             for (int k = 0; k < millis.length; k++) {
                 for (int part = 0; part < histories.get(k).size(); part++) {
                     Knossos.Judged judged = answers.get(number++);
-                    millis[k][i] += judged == null ? Double.NaN : judged.nanos() / 1e6;
+                    millis[k][i] += judged == null || judged.answer() == Finding.Answer.UNKNOWN
+                            ? Double.NaN
+                            : judged.nanos() / 1e6;
                 }
             }
         }

@@ -58,7 +58,7 @@ public final class Linearizability {
     public static Verdict check(History history, CheckOptions options, IntConsumer keysDone) {
         long start = System.nanoTime();
         // Comparing engines needs the result of every key.
-        boolean compares = options.engine() == Engine.KNOSSOS || options.engine() == Engine.ALL;
+        boolean compares = options.engine().needsKnossos() || options.engine() == Engine.ALL;
         CheckRun run = new CheckRun(compares ? options.withGracePeriod(null) : options, start, keysDone);
         requireFittingEngine(options);
         List<KeyResult> keys;
@@ -139,7 +139,7 @@ public final class Linearizability {
 
     private static List<KeyResult> registers(History history, CheckRun run) {
         CheckOptions options = run.options();
-        if (options.engine() == Engine.KNOSSOS) {
+        if (options.engine().needsKnossos()) {
             return KnossosCheck.check(history, run);
         }
         List<KeyResult> keys = RegisterCheck.check(history, run);

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.checker.Engine;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
@@ -72,6 +73,7 @@ public final class ScenarioRun {
     private Promises declared = Promises.DEFAULT;
     private List<Liveness.KeyOutage> outages = List.of();
     private String silentLinks = "";
+    private Engine engine = Engine.AUTO;
 
     /** Makes the cluster that a scenario needs, not yet started. */
     public interface Systems {
@@ -142,6 +144,10 @@ public final class ScenarioRun {
         this.facts = new RunFacts(
                 companion.scenario(), shared.setup(), companion.directory(), shared.started(), shared.clock());
         this.state = new RunState(episode.state);
+    }
+
+    void checkWith(Engine other) {
+        engine = other;
     }
 
     public void interrupt() {
@@ -321,7 +327,7 @@ public final class ScenarioRun {
 
     private RunVerdict ofHistory(Observed observed) throws IOException {
         Workload workload = facts.scenario().workload();
-        List<ModeResult> modes = Judge.all(observed.history(), facts.scenario());
+        List<ModeResult> modes = Judge.all(observed.history(), facts.scenario(), engine);
         Traffic traffic = TrafficCount.of(
                         observed.history(), observed.voters(), observed.faults(), workload, observed.endNanos())
                 .until(observed.online().stop());

@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.checker.Engine;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.JUnitXml;
@@ -33,6 +34,8 @@ public final class SuiteRun {
     /** Files that could not be written, and why; the next scenario's end may bring what is missing. */
     private final Map<Path, IOException> unwritten = new LinkedHashMap<>();
 
+    private Engine engine = Engine.AUTO;
+
     /** Why the system file does not fit its store, which ends the suite; null while it does. */
     private @Nullable SystemFileException mismatch;
 
@@ -59,6 +62,11 @@ public final class SuiteRun {
     public SuiteRun reusingClusters() {
         reusesClusters = true;
         return this;
+    }
+
+    /** Chooses the engine for the final check of register workloads. Call it just before {@link #run}. */
+    public void checkWith(Engine other) {
+        engine = other;
     }
 
     public void interrupt() {
@@ -213,6 +221,7 @@ public final class SuiteRun {
             SharedCluster cluster = shared;
             ScenarioRun run = new ScenarioRun(
                     scenario.withSeed(seed), cluster == null ? setup.withSeed(seed) : cluster.in(setup, seed), own);
+            run.checkWith(engine);
             current = run;
             if (interrupted) {
                 run.interrupt();

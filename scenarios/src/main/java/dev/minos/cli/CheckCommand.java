@@ -147,7 +147,8 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--engine",
             paramLabel = "E",
-            description = "Engine: auto, zones, versions, search, knossos or all. Default: ${DEFAULT-VALUE}.")
+            description = "Engine: auto, zones, versions, search, knossos, both (auto, and Knossos as a second opinion)"
+                    + " or all. Default: ${DEFAULT-VALUE}.")
     private String engine = "auto";
 
     @Option(
@@ -204,7 +205,7 @@ public final class CheckCommand implements Callable<Integer> {
             fallbackValue = "5",
             defaultValue = "0",
             description = "Time reading, deciding and explaining N times and print the medians. Knossos is timed"
-                    + " too if MINOS_KNOSSOS_CLASSPATH is set. Default for N: 5.")
+                    + " too if it is installed. Default for N: 5.")
     private int bench;
 
     @Option(

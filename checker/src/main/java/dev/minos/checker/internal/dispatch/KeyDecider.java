@@ -69,7 +69,7 @@ public record KeyDecider(KeyHistory history, SearchBudget budget) {
             case SEARCH -> search(new int[0], effort);
             case ALL -> all(effort);
             case AUTO -> auto(effort);
-            case KNOSSOS -> throw new IllegalArgumentException("Knossos judges whole histories");
+            case KNOSSOS, BOTH -> throw new IllegalArgumentException("Knossos judges whole histories");
         };
         return checked(decided);
     }

@@ -10,6 +10,8 @@ import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Limit;
 import dev.minos.checker.internal.knossos.Knossos;
+import dev.minos.checker.internal.knossos.Opinion;
+import dev.minos.checker.internal.knossos.Opinion.Kind;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.time.Duration;
@@ -32,13 +34,15 @@ public final class KnossosCheck {
         this.options = options;
     }
 
-    /** Knossos' verdicts, with the witnesses and counterexamples of our own engines. */
+    /** Knossos' verdicts with our witnesses and counterexamples; for {@link Engine#BOTH}, ours unless it disagrees. */
     public static List<KeyResult> check(History history, CheckRun run) {
         CheckOptions options = run.options();
         KnossosCheck check = new KnossosCheck(history, options);
         Knossos knossos = Knossos.find(options.memoryBytes());
         List<KeyResult> ours = RegisterCheck.check(history, run.withEngine(Engine.AUTO));
-        return knossos == null ? check.unknown(Limit.NO_KNOSSOS) : check.judged(ours, knossos, run.startNanos(), true);
+        return knossos == null
+                ? check.unknown(Limit.NO_KNOSSOS)
+                : check.judged(ours, knossos, run.startNanos(), options.engine() == Engine.KNOSSOS);
     }
 
     /** {@code ours}, with every key unknown on which Knossos, if it is here, disagrees. */
@@ -67,43 +71,48 @@ public final class KnossosCheck {
         List<KeyResult> results = new ArrayList<>();
         for (int part = 0; part < ours.size(); part++) {
             Knossos.Judged judged = answers.get(part);
-            Answer answer = judged == null ? Answer.UNKNOWN : judged.answer();
             results.add(judged(
                     ours.get(part),
-                    answer,
+                    judged == null ? null : judged.answer(),
                     histories.get(part).hasNegatives() || normalForms.contradictoryRefusal(part) >= 0,
                     alone));
         }
         return results;
     }
 
-    /** Knossos does not look at refusals, so what it accepts may be violated by one. */
-    private static KeyResult judged(KeyResult ours, Answer answer, boolean refusals, boolean alone) {
-        boolean contradicts = answer == Answer.NO && ours.decision() == Decision.LINEARIZABLE
-                || answer == Answer.YES && ours.decision() == Decision.VIOLATED && !refusals;
-        if (contradicts) {
+    /** @param answer null if Knossos ran out of time */
+    static KeyResult judged(KeyResult ours, @Nullable Answer answer, boolean refusals, boolean alone) {
+        Kind kind = compared(ours.decision(), answer, refusals);
+        KeyResult result = ours;
+        if (kind == Kind.DISAGREED) {
             String reason = "Knossos says that it is " + (answer == Answer.YES ? "linearizable" : "violated") + " and "
                     + ours.engine() + " that it is not; one of them is wrong, please report this history";
-            return result(ours.key(), Decision.UNKNOWN, ours.operations(), ENGINE, reason, null);
+            result = unknown(ours.key(), ours.operations(), reason, null);
+        } else if (alone && !(kind == Kind.INCOMPARABLE && answer == Answer.YES && refusals)) {
+            result = alone(ours, answer == null ? Answer.UNKNOWN : answer);
         }
-        if (!alone) {
-            String engine = answer == Answer.UNKNOWN ? ours.engine() : ours.engine() + "+" + ENGINE;
-            return new KeyResult(
-                    ours.key(),
-                    ours.decision(),
-                    ours.operations(),
-                    engine,
-                    ours.nanos(),
-                    ours.explainNanos(),
-                    ours.reason(),
-                    ours.witness(),
-                    ours.counterexample(),
-                    ours.limit());
+        return new KeyResult(
+                result.key(),
+                result.decision(),
+                result.operations(),
+                result.engine() + (!alone && kind == Kind.AGREED ? "+" + ENGINE : ""),
+                result.nanos(),
+                result.explainNanos(),
+                result.reason(),
+                new Opinion(kind, result.witness()),
+                result.counterexample(),
+                result.limit());
+    }
+
+    /** Knossos does not look at refusals, so what it accepts may be violated by one. */
+    private static Kind compared(Decision ours, @Nullable Answer answer, boolean refusals) {
+        if (answer == null || answer == Answer.UNKNOWN) {
+            return answer == null ? Kind.OUT_OF_TIME : Kind.GAVE_UP;
         }
-        // What refusals show is ours alone to see.
-        return answer == Answer.YES && refusals && ours.decision() != Decision.LINEARIZABLE
-                ? ours
-                : alone(ours, answer);
+        if (ours == (answer == Answer.YES ? Decision.LINEARIZABLE : Decision.VIOLATED)) {
+            return Kind.AGREED;
+        }
+        return ours == Decision.UNKNOWN || answer == Answer.YES && refusals ? Kind.INCOMPARABLE : Kind.DISAGREED;
     }
 
     /** A violation counts only with a counterexample, which is ours. */

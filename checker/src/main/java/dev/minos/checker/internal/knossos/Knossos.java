@@ -23,13 +23,12 @@ public final class Knossos {
     public static final String CLASS_PATH = "MINOS_KNOSSOS_CLASSPATH";
 
     public static final String HOW_TO_GET_IT =
-            "Knossos is not installed: fetch the jar knossos:knossos from Clojars with what it"
-                    + " depends on, and name the jars in the environment variable " + CLASS_PATH + ", as in "
-                    + CLASS_PATH
-                    + "='lib/*'";
+            "Knossos is not installed: run 'mvn -N -Pknossos' in Minos' source tree, or name its jars in " + CLASS_PATH;
 
     private static final String SCRIPT = """
+            (future (.read System/in) (System/exit 1)) ; Ends with Minos, even if that is killed.
             (require 'knossos.competition 'knossos.model 'clojure.edn 'clojure.java.io)
+            (println "started")
             (with-open [in (java.io.PushbackReader. (clojure.java.io/reader (first *command-line-args*)))]
               (loop []
                 (when-let [[key history] (clojure.edn/read {:eof nil} in)]
@@ -38,13 +37,13 @@ public final class Knossos {
                     (println "verdict" key valid (- (System/nanoTime) start)))
                   (flush)
                   (recur))))
-            (shutdown-agents)
+            (System/exit 0)
             """;
 
     private final String classPath;
     private final long memoryBytes;
 
-    private Knossos(String classPath, long memoryBytes) {
+    Knossos(String classPath, long memoryBytes) {
         this.classPath = classPath;
         this.memoryBytes = memoryBytes;
     }
@@ -59,7 +58,7 @@ public final class Knossos {
     public record Judged(Finding.Answer answer, long nanos) {}
 
     /**
-     * Judges histories in normal form, by their place in the list; those without an answer are missing. Refusals that
+     * Judges histories in normal form, by their place in the list; those that ran out of time are missing. Refusals that
      * do not say what they found are left out, for Knossos does not look at them.
      */
     public Map<Integer, Judged> judge(List<KeyHistory> histories, Duration timeout) {
@@ -71,7 +70,7 @@ public final class Knossos {
                 delete(directory);
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("Knossos could not be run", failed);
+            throw new UncheckedIOException("Knossos could not be run: " + failed.getMessage(), failed);
         }
     }
 
@@ -87,6 +86,7 @@ public final class Knossos {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx" + Math.max(64, memoryBytes >> 20) + "m",
+                        "-Dclojure.main.report=none",
                         "-cp",
                         classPath,
                         "clojure.main",
@@ -96,10 +96,15 @@ public final class Knossos {
                 .redirectOutput(output.toFile())
                 .start();
         boolean ended = await(process, timeout);
-        Map<Integer, Judged> answers = parse(Files.readAllLines(output));
-        if (answers.isEmpty() && ended && !histories.isEmpty()) {
-            throw new IOException("its output was: "
-                    + Files.readAllLines(output).stream().findFirst().orElse("nothing"));
+        List<String> lines = Files.readAllLines(output);
+        if (ended && !lines.contains("started")) {
+            List<String> last = lines.stream().filter(line -> !line.isBlank()).toList();
+            throw new IOException(String.join(" ", last.subList(Math.max(0, last.size() - 2), last.size())) + " ("
+                    + CLASS_PATH + " is " + classPath + ")");
+        }
+        Map<Integer, Judged> answers = parse(lines);
+        for (int number = 0; ended && number < histories.size(); number++) {
+            answers.putIfAbsent(number, new Judged(Finding.Answer.UNKNOWN, 0));
         }
         return answers;
     }
@@ -119,8 +124,12 @@ public final class Knossos {
         Map<Integer, Judged> answers = new HashMap<>();
         for (String line : lines) {
             String[] words = line.split(" ");
-            if (words.length == 4 && words[0].equals("verdict") && !words[2].equals(":unknown")) {
-                Finding.Answer answer = words[2].equals("true") ? Finding.Answer.YES : Finding.Answer.NO;
+            if (words.length == 4 && words[0].equals("verdict")) {
+                Finding.Answer answer = switch (words[2]) {
+                    case "true" -> Finding.Answer.YES;
+                    case "false" -> Finding.Answer.NO;
+                    default -> Finding.Answer.UNKNOWN;
+                };
                 answers.put(Integer.valueOf(words[1]), new Judged(answer, Long.parseLong(words[3])));
             }
         }

@@ -1,9 +1,12 @@
 package dev.minos.checker.internal.knossos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.KeyHistories;
@@ -16,9 +19,12 @@ import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The translation of histories for Knossos and, where it is installed, its verdicts. */
 final class KnossosTest {
@@ -81,5 +87,17 @@ final class KnossosTest {
                 List.of(Decision.LINEARIZABLE, Decision.VIOLATED),
                 verdict.keys().stream().map(KeyResult::decision).toList());
         assertEquals("knossos", verdict.engines());
+        assertEquals(
+                List.of("agreed on 2 of 2 keys", "ran out of time on 0"),
+                CheckResult.of(verdict).details().get("Knossos"));
+    }
+
+    @Test
+    void aWrongClassPathIsNamedWithTheMissingClass(@TempDir Path empty) {
+        Knossos knossos = new Knossos(empty.toString(), 1);
+        String message = String.valueOf(
+                assertThrows(UncheckedIOException.class, () -> knossos.judge(List.of(), Duration.ofMinutes(1)))
+                        .getMessage());
+        assertTrue(message.contains("clojure.main") && message.contains(Knossos.CLASS_PATH + " is " + empty), message);
     }
 }

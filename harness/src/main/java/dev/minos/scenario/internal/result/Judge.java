@@ -4,6 +4,7 @@ import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Engine;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
@@ -50,6 +51,9 @@ public record Judge(
     /** The detail of a mode that holds the warnings of its check. */
     public static final String WARNINGS = "warnings";
 
+    /** The detail in which the checker counts the keys on which Knossos agreed. */
+    public static final String KNOSSOS = "Knossos";
+
     private static final Duration MEASURING = Duration.ofSeconds(20);
     /** Most refutations of sequential consistency take no search. */
     private static final Duration REFUTING = Duration.ofSeconds(5);
@@ -64,9 +68,15 @@ public record Judge(
 
     /** Each mode of a scenario, with its measures unless the scenario was generated. */
     public static List<ModeResult> all(History history, Scenario scenario) {
+        return all(history, scenario, Engine.AUTO);
+    }
+
+    /** The same with another engine for a workload of registers. */
+    public static List<ModeResult> all(History history, Scenario scenario, Engine engine) {
+        CheckOptions options = scenario.workload().kind().isOfRegisters() ? OPTIONS.withEngine(engine) : OPTIONS;
         // With the many indeterminate writes of an episode, measuring can take longer than the episode did.
         Judge judge =
-                new Judge(scenario.workload(), OPTIONS, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
+                new Judge(scenario.workload(), options, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
         BiFunction<String, Expectation, Checked> check = judge.ofModes(history);
         return scenario.workload().modes().stream()
                 .map(mode -> check.apply(mode, scenario.expected(mode)).result())
@@ -100,7 +110,8 @@ public record Judge(
         Claims claims = new Claims(workload, mode, history, state, bounded.shown());
         List<Check> claimed = claims.check(
                 own, expectation, options.withTimeout(Collections.min(List.of(options.timeout(), REFUTING))));
-        CheckResult check = claims.shown();
+        List<String> opinion = own.details().get(KNOSSOS);
+        CheckResult check = opinion == null ? claims.shown() : claims.shown().withDetail(KNOSSOS, opinion);
         ModeResult result = result(
                         mode, subject(workload, mode, own.details()), expectation, Figures.asDetail(check), size)
                 .withBound(bounded.bound());

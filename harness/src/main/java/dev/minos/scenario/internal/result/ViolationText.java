@@ -44,10 +44,10 @@ public final class ViolationText {
         return lines;
     }
 
-    /** These lines without what the run says elsewhere: the anomaly that its sentence quotes, and its staleness bounds. */
+    /** These lines without what the run says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
     public static List<String> below(RunResult result, List<String> lines) {
         List<String> rest = unquoted(RunVerdict.of(result), lines);
-        rest.removeIf(line -> line.strip().startsWith("staleness bound: "));
+        rest.removeIf(line -> line.strip().matches("(staleness bound|Knossos): .*"));
         return rest;
     }
 

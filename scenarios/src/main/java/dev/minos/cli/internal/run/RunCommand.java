@@ -100,6 +100,9 @@ public final class RunCommand extends Subcommand {
                     + " expectation. Register workloads only.")
     private boolean stopAtViolation;
 
+    @Option(names = "--knossos", description = "Ask Knossos for a second opinion. Register workloads only.")
+    private boolean knossos;
+
     @Option(
             names = "--upgrade-to",
             paramLabel = "BUILD",
@@ -193,6 +196,9 @@ public final class RunCommand extends Subcommand {
                     : Relaunch.call(spec);
         }
         Running running = new Running(spec, place, chosen, out.path(), style);
+        if (knossos) {
+            running.askKnossos();
+        }
         return Running.exitCode(noPreflight ? running.perform(suite) : running.performAfterPreflight(suite));
     }
 

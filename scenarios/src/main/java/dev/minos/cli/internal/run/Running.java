@@ -1,11 +1,18 @@
 package dev.minos.cli.internal.run;
 
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Engine;
+import dev.minos.checker.Linearizability;
+import dev.minos.checker.Verdict;
+import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.Interruption;
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.history.History;
 import dev.minos.report.LiveServer;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.ResultsJson;
@@ -15,6 +22,7 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.Swarm;
+import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
@@ -46,6 +54,7 @@ final class Running {
     private final Terminal people;
     private final PrintWriter terminal;
     private @Nullable Consumer<List<RunResult>> closing;
+    private Engine engine = Engine.AUTO;
 
     /**
      * How to tell of the runs.
@@ -76,6 +85,16 @@ final class Running {
     Running closingWith(Consumer<List<RunResult>> lastLines) {
         closing = lastLines;
         return this;
+    }
+
+    /** Tries Knossos on one write first, so that a broken installation costs no run. */
+    void askKnossos() {
+        History write = History.builder().invoke(0, "write", "x", "a").ok(0).build();
+        if (Linearizability.check(write, CheckOptions.defaults().withEngine(Engine.KNOSSOS))
+                instanceof Verdict.Unknown unknown) {
+            throw new UsageException(unknown.reason() + ".");
+        }
+        engine = Engine.BOTH;
     }
 
     /** What came of each scenario; the matrix and the page have been written. */
@@ -127,6 +146,7 @@ final class Running {
             }
         });
         SuiteRun run = style.reusesClusters() ? fresh.reusingClusters() : fresh;
+        run.checkWith(engine);
         live.stopsBy(run::interrupt);
         try (Interruption interruption = Interruption.of(run::interrupt);
                 LiveServer server = isWatched ? LiveServer.start(live, style.livePort()) : null) {
@@ -227,6 +247,12 @@ final class Running {
         }
         ConditionsText.notChecked(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
         ConditionsText.of(result).forEach(line -> terminal.printf("%-16s %s%n", "", line));
+        if (engine == Engine.BOTH) {
+            for (ModeResult mode : result.modes()) {
+                List<String> counts = mode.details().getOrDefault(Judge.KNOSSOS, List.of("was not asked"));
+                terminal.printf("%-16s %s: Knossos %s%n", "", mode.mode(), String.join(", ", counts));
+            }
+        }
         tellNodeFailure(result);
         tellUnexplained(result.unexplained());
         ViolationText.below(result, ViolationText.lines(result.modes(), result.directory()))

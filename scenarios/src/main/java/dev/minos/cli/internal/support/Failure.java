@@ -9,6 +9,7 @@ import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.testbed.internal.UnusableException;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /** How an exception is told to people: one sentence and an exit code, never a stack trace (unless {@code MINOS_DEBUG} is set). */
 public record Failure(String sentence, int exitCode) {
@@ -25,7 +26,9 @@ public record Failure(String sentence, int exitCode) {
                 || exception instanceof SystemFileException) {
             return new Failure(Reason.of(exception), ExitCode.UNREADABLE_INPUT);
         }
-        if (exception instanceof IOException || exception instanceof IllegalStateException) {
+        if (exception instanceof IOException
+                || exception instanceof UncheckedIOException
+                || exception instanceof IllegalStateException) {
             return new Failure(Reason.of(exception), ExitCode.TESTBED);
         }
         return new Failure(
