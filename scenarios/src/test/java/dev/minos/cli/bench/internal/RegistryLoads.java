@@ -156,6 +156,8 @@ final class RegistryLoads {
 
     /** Of all nodes together, with one client. */
     private double cpuNanosPerWrite(Duration time) throws IOException, InterruptedException {
+        // What the previous load left to compile, collect or compact must not count.
+        new Load(cluster, Duration.ZERO, Duration.ofSeconds(1)).run("HTTP", Operation.WRITE, 1);
         long before = cpuNanos();
         double rate = new Load(cluster, Duration.ZERO, time)
                 .run("HTTP", Operation.WRITE, 1)
