@@ -65,7 +65,8 @@ public enum Format {
      * @param file its name in error messages
      * @throws HistoryFormatException naming file, line and what was expected there
      */
-    History read(BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks) throws IOException {
+    HistoryDraft read(BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
+            throws IOException {
         try {
             HistoryDraft draft = switch (this) {
                 case JSONL -> new JsonlReader(in, file, reading, blocks).read();
@@ -81,7 +82,7 @@ public enum Format {
                 draft.values.markAsEdn();
                 draft.keys.markAsEdn();
             }
-            return History.of(draft);
+            return draft;
         } catch (BadInput e) {
             throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));
         }

@@ -1,7 +1,9 @@
 package dev.minos.history;
 
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.format.FormatDetection;
+import dev.minos.history.internal.format.Functions;
 import dev.minos.history.internal.text.TextInput;
 import dev.minos.history.internal.write.EdnWriter;
 import dev.minos.history.internal.write.JsonlWriter;
@@ -43,6 +45,20 @@ public final class Histories {
      * @throws HistoryFormatException naming file, line and what was expected there
      */
     public static History read(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
+        return History.of(draft(file, options, bytesRead));
+    }
+
+    /**
+     * The same for the built-in models: functions are in lower case, and {@code get}, {@code put}, {@code set} and {@code del}
+     * become {@code read}, {@code write} and {@code delete}. {@link #read} keeps the names of events for a model of your own.
+     */
+    public static History readStandardized(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
+        HistoryDraft draft = draft(file, options, bytesRead);
+        Functions.standardize(draft, file.toString());
+        return History.of(draft);
+    }
+
+    private static HistoryDraft draft(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
         ReadOptions.Keys keys = options.forFile(file).keys();
         try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
             FormatDetection content = new FormatDetection(TextInput.sample(in));

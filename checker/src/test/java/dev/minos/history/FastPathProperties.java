@@ -67,11 +67,11 @@ class FastPathProperties {
             throws IOException {
         History history;
         try {
-            history = format.read(
+            history = History.of(format.read(
                     new BufferedInputStream(new ByteArrayInputStream(file)),
                     "file",
                     new ReadOptions(format, keys),
-                    blocks);
+                    blocks));
         } catch (HistoryFormatException e) {
             return List.of(String.valueOf(e.getMessage()));
         }

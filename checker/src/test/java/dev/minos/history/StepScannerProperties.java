@@ -110,7 +110,7 @@ class StepScannerProperties {
         var in = new BufferedInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         History history;
         try {
-            history = format.read(in, "file", ReadOptions.detect(), blocks);
+            history = History.of(format.read(in, "file", ReadOptions.detect(), blocks));
         } catch (HistoryFormatException e) {
             return List.of(String.valueOf(e.getMessage()));
         }

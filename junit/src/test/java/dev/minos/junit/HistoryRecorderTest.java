@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Linearizability;
+import dev.minos.checker.Verdict;
 import dev.minos.history.Histories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -162,6 +166,30 @@ final class HistoryRecorderTest {
             return "b";
         });
         assertFalse(history.isJudged());
+    }
+
+    private record Entry(byte[] data, Thread.State state) {}
+
+    private record Twin(byte[] data, Thread.State state) {}
+
+    @Test
+    void bytesAndRecordsAreComparedByContent() throws Exception {
+        List<Callable<Object>> values = List.of(
+                () -> new byte[] {-1},
+                () -> new byte[] {-2},
+                () -> new Entry(new byte[] {1}, Thread.State.NEW),
+                () -> new Entry(new byte[] {2}, Thread.State.NEW),
+                () -> new Entry(new byte[] {1}, Thread.State.BLOCKED),
+                () -> new Twin(new byte[] {1}, Thread.State.NEW));
+        for (int written = 0; written < values.size(); written++) {
+            for (int read = 0; read < values.size(); read++) {
+                HistoryRecorder history = HistoryRecorder.ofMap();
+                history.write(new byte[] {7}, values.get(written).call(), () -> null);
+                history.read(new byte[] {7}, values.get(read));
+                Verdict verdict = Linearizability.check(history.history(), CheckOptions.defaults());
+                assertEquals(written == read, verdict instanceof Verdict.Linearizable);
+            }
+        }
     }
 
     /** It must not pass for a read of nothing. */

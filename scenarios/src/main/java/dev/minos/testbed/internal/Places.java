@@ -30,7 +30,7 @@ public final class Places {
         if (words.equals(MINOS)) {
             return new LocalProcesses(new Store.Minos());
         }
-        if (words.endsWith(".yaml") || words.endsWith(".yml")) {
+        if (words.matches("(?is).*\\.ya?ml")) {
             return inFile(UnusableException.unlessReadable(Path.of(words)));
         }
         if (words.contains(".") && !words.contains("/") && !words.endsWith(".json")) {

@@ -53,7 +53,7 @@ public final class Testbed {
 
     /** @param place decides which read modes and node options a file may name */
     public static List<Scenario> named(String name, Place place) throws IOException {
-        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
+        if (name.matches("(?is).*\\.ya?ml")) {
             return List.of(place.read(UnusableException.unlessReadable(Path.of(name))));
         }
         return Catalogue.suite(name)

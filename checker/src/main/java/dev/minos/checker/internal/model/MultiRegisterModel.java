@@ -50,10 +50,7 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
 
     @Override
     public @Nullable Map<Object, @Nullable Object> step(Map<Object, @Nullable Object> state, Operation operation) {
-        if (!operation.f().equals("txn")) {
-            throw Responses.unknown(this, operation, "txn");
-        }
-        List<Step> asked = steps(operation.argument(), operation);
+        List<Step> asked = asked(operation);
         boolean isAnswered = operation.outcome() == Outcome.OK;
         List<Step> answered = isAnswered ? answered(asked, operation) : asked;
         Map<Object, @Nullable Object> registers = new HashMap<>(state);
@@ -72,6 +69,15 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
         return registers;
     }
 
+    /** A read or write is a transaction too, as in YugabyteDB's tests. Only its response has the steps of a read. */
+    private static List<Step> asked(Operation operation) {
+        return switch (operation.f()) {
+            case "txn", Operation.WRITE -> steps(operation.argument(), operation);
+            case Operation.READ -> operation.outcome() == Outcome.OK ? steps(operation.result(), operation) : List.of();
+            default -> throw Responses.unknown(new MultiRegisterModel(), operation, "txn, read and write");
+        };
+    }
+
     private boolean tells(Step step) {
         return step.reads() && (step.value() != null || nilRead == NilRead.ABSENT);
     }
@@ -79,17 +85,14 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     /** The values that the operation writes. */
     static List<@Nullable Object> written(Operation operation) {
         List<@Nullable Object> values = new ArrayList<>();
-        steps(operation.argument(), operation).stream()
-                .filter(step -> !step.reads())
-                .forEach(step -> values.add(step.value()));
+        asked(operation).stream().filter(step -> !step.reads()).forEach(step -> values.add(step.value()));
         return values;
     }
 
     /** True if the operation succeeded and says what some register held. */
     public boolean readsAnything(Operation operation) {
         return operation.outcome() == Outcome.OK
-                && answered(steps(operation.argument(), operation), operation).stream()
-                        .anyMatch(this::tells);
+                && answered(asked(operation), operation).stream().anyMatch(this::tells);
     }
 
     @Override
@@ -162,7 +165,8 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
 
     private static IllegalArgumentException malformed(Operation operation) {
         return new IllegalArgumentException("a txn is a list of [f register value] with f read or write, not "
-                + Phrases.value(operation.argument()) + " (index " + operation.index() + ")");
+                + Phrases.value(operation.f().equals(Operation.READ) ? operation.result() : operation.argument())
+                + " (index " + operation.index() + ")");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.minos.history.internal.column;
 
 import dev.minos.history.EdnText;
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,10 +93,30 @@ public final class ValueCodec {
             map.forEach((k, v) -> entries.add(encode(Arrays.asList(k, v))));
             entries.sort(Arrays::compare);
             many(MAP, entries, out);
+        } else if (value instanceof byte[] bytes) {
+            string("0x" + HexFormat.of().formatHex(bytes), out);
+        } else if (value instanceof Enum<?> constant) {
+            string(constant.name(), out);
+        } else if (value instanceof Record) {
+            encode(Map.of(value.getClass().getName().replaceFirst(".*\\.", ""), components(value)), out);
         } else {
             throw new IllegalArgumentException(
                     "a history cannot hold a " + value.getClass().getName());
         }
+    }
+
+    /** By reflection, because a record's text may omit components, and shows only the identity of an array. */
+    private static Map<String, @Nullable Object> components(Object record) {
+        Map<String, @Nullable Object> components = new LinkedHashMap<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                component.getAccessor().trySetAccessible();
+                components.put(component.getName(), component.getAccessor().invoke(record));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException("a history cannot read " + component.getAccessor(), e);
+            }
+        }
+        return components;
     }
 
     private static List<byte[]> encodeAll(Collection<?> values) {

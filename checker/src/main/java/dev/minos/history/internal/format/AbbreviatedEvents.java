@@ -34,7 +34,7 @@ public final class AbbreviatedEvents {
     static boolean startsWith(
             @Nullable Object type, @Nullable Object process, @Nullable Object f, @Nullable Object value) {
         return type != null
-                && (process == null || f == null || !JepsenEvents.name(type).equals("invoke"))
+                && (process == null || f == null || !JepsenEvents.name(type).equalsIgnoreCase("invoke"))
                 && (process == null || process instanceof Long)
                 && PackedSteps.completing(value) != null;
     }

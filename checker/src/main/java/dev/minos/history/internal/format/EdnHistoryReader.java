@@ -1,7 +1,6 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.EdnText;
-import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.ScannedInput;
@@ -115,17 +114,10 @@ public final class EdnHistoryReader {
     }
 
     private void add(JepsenEvents.Raw raw) {
-        if (dialect == Dialect.PORCUPINE) {
-            raw.f = translated(raw.f);
+        String f = JepsenEvents.name(raw.f);
+        if (dialect == Dialect.PORCUPINE && (f.equals("get") || f.equals("put"))) {
+            raw.f = Functions.standard(f);
         }
         events.add(raw);
-    }
-
-    private static @Nullable Object translated(@Nullable Object f) {
-        return switch (JepsenEvents.name(f)) {
-            case "get" -> Operation.READ;
-            case "put" -> Operation.WRITE;
-            default -> f;
-        };
     }
 }

@@ -31,7 +31,7 @@ public final class FormatDetection {
     private static final Pattern EDN = Pattern.compile(
             "(?:[\\s,]++|;[^\\n]*+)*+(?:[\\[(](?:[\\s,]++|;[^\\n]*+)*+)?(?:[{(\\])]|#[\\w.:/-]++\\s*+\\{|#_|\\z)");
     private static final Pattern PORCUPINE_F = Pattern.compile(":f :(get|put|append)\\b");
-    private static final Pattern EDN_EVENT = Pattern.compile(":type[\\s,]++:(invoke|ok|fail|info)\\b");
+    private static final Pattern EDN_EVENT = Pattern.compile(":type[\\s,]++:(?i:invoke|ok|fail|info)\\b");
     private static final int LONGEST_FIRST_MAP = 1 << 16;
 
     private final String sample;

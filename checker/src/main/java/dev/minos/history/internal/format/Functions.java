@@ -1,13 +1,89 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.History;
+import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.HistoryDraft;
+import java.util.List;
+import java.util.Locale;
 
 /** What the readers and writers know about the functions of a register. */
 public final class Functions {
     private Functions() {}
 
+    /** The name by which the built-in models know a function. */
+    static String standard(String name) {
+        String f = name.toLowerCase(Locale.ROOT).substring(name.startsWith(":") ? 1 : 0);
+        return switch (f) {
+            case "get" -> Operation.READ;
+            case "put", "set" -> Operation.WRITE;
+            case "del" -> Operation.DELETE;
+            default -> f;
+        };
+    }
+
+    /** Gives every operation its standard name, and the values that a reader gives an operation of that name. */
+    public static void standardize(HistoryDraft to, String file) throws HistoryFormatException {
+        List<String> names = to.functions.all();
+        short[] ids = new short[names.size()];
+        for (int f = 0; f < ids.length; f++) {
+            ids[f] = to.functions.id(standard(names.get(f)));
+        }
+        WriteResults results = new WriteResults(to);
+        for (int row = 0; row < to.size(); row++) {
+            short f = to.columns.f.get(row);
+            if (ids[f] != f) {
+                to.columns.f.set(row, ids[f]);
+                try {
+                    reread(to, row, names.get(f), results);
+                } catch (IllegalArgumentException e) {
+                    long line = to.columns.invoked.get(row) + (long) to.columns.invokedLineShift.get(row);
+                    throw new HistoryFormatException(file, line, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        results.settle();
+    }
+
+    private static void reread(HistoryDraft to, int row, String name, WriteResults results) {
+        Columns columns = to.columns;
+        String f = standard(name);
+        Object argument = to.values.get(columns.argument.get(row));
+        if (columns.key.get(row) == History.NONE && argument != null) {
+            if (!f.equals(Operation.CAS)
+                    && argument instanceof List<?> steps
+                    && steps.stream().anyMatch(List.class::isInstance)) {
+                return; // A transaction may have any name, and keeps its values.
+            }
+            IndependentValue.refuse(f, argument);
+            if (name.equalsIgnoreCase("get")) {
+                throw new IllegalArgumentException("a get has a value and no key; if that is its key, name it \"key\"");
+            }
+        }
+        Object result = repeatsArgument(f) ? to.values.get(columns.result.get(row)) : null;
+        if (f.equals(Operation.CAS)) {
+            if (!(argument instanceof List<?> pair) || pair.size() != 2) {
+                throw new IllegalArgumentException("expected the value of a cas to be [expected, new]");
+            }
+            columns.expected.set(row, to.values.intern(pair.get(0)));
+            columns.argument.set(row, to.values.intern(pair.get(1)));
+            if (Boolean.FALSE.equals(result)) {
+                columns.outcome.set(row, (short) Outcome.FAIL.ordinal());
+                columns.error.set(row, HistoryDraft.MISMATCH);
+            }
+        }
+        if (result != null) {
+            columns.result.set(row, Values.NULL);
+            results.add(row, result, columns.ended.get(row) + (long) columns.endedLineShift.get(row));
+        }
+    }
+
     /** Whether an event is one that only clients have: the invocation or success of a register operation. */
-    static boolean isOfClient(String f, String type) {
+    static boolean isOfClient(String name, String type) {
+        String f = standard(name);
         boolean known = f.equals(Operation.READ) || f.equals(Operation.DELETE) || repeatsArgument(f);
         return known && (type.equals("invoke") || type.equals("ok"));
     }

@@ -13,7 +13,7 @@ record IndependentValue(@Nullable Object key, @Nullable Object value) {
         if (value instanceof List<?> list && list.size() == 2) {
             return new IndependentValue(list.get(0), list.get(1));
         }
-        if (value instanceof List<?> list && list.size() == 3 && f.equals(Operation.CAS)) {
+        if (value instanceof List<?> list && list.size() == 3 && f.equalsIgnoreCase(Operation.CAS)) {
             return new IndependentValue(list.get(0), list.subList(1, 3));
         }
         return null;

@@ -15,8 +15,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ final class JepsenEvents {
     /** It marks the final assign of a Kafka test. */
     static final String SEEK = "seek-to-beginning?";
 
+    private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue");
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
@@ -114,6 +117,7 @@ final class JepsenEvents {
                 case "value" -> value = content;
                 case "key" -> key = content;
                 case "error" -> error = content;
+                case "err" -> error = error == null ? content : error;
                 case "node" -> node = scalar(content);
                 case "mode" -> mode = scalar(content);
                 case "time" -> time = content;
@@ -185,6 +189,9 @@ final class JepsenEvents {
     }
 
     void add(Raw raw) {
+        if (!isType(name(raw.type)) && isType(name(raw.type).toLowerCase(Locale.ROOT))) {
+            raw.type = name(raw.type).toLowerCase(Locale.ROOT);
+        }
         if (abbreviated == null
                 && to.size() == 0
                 && AbbreviatedEvents.startsWith(raw.type, raw.process, raw.f, raw.value)) {
@@ -273,13 +280,12 @@ final class JepsenEvents {
             compareKeyField(open, raw);
         }
         // Older tests give the reason as the value: :fail :dequeue :exhausted.
-        boolean isReason =
-                isTimedOut(value) || (value instanceof EdnText && (f.equals("dequeue") || f.equals(Operation.READ)));
+        boolean isReason = isTimedOut(value) || (value instanceof EdnText && QUERIES.contains(Functions.standard(f)));
         String error = text(raw.error == null && isReason ? value : raw.error);
         to.at(nanos(raw))
                 .in(text(raw.mode))
                 .on(text(raw.node))
-                .version(raw.token >= 0 && f.equals("acquire") ? raw.token : raw.version);
+                .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
             writeResults.add(open, value, raw.line);
@@ -287,7 +293,10 @@ final class JepsenEvents {
             to.unknown(process, error);
         } else if (type.equals("info")) {
             to.info(process, error);
-        } else if (raw.failedCasObserves && error == null && f.equals(Operation.CAS) && value instanceof List<?>) {
+        } else if (raw.failedCasObserves
+                && error == null
+                && f.equalsIgnoreCase(Operation.CAS)
+                && value instanceof List<?>) {
             to.refuse(process);
         } else {
             to.fail(process, error);

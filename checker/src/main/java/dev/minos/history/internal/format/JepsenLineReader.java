@@ -13,6 +13,7 @@ import dev.minos.history.internal.text.Lookalikes;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class JepsenLineReader {
     /** Process, type and f; some old logs have spaces for tabs. A printed map's {@code :type :ok :f} is no operation. */
     private static final Pattern OPERATION =
-            Pattern.compile("(?<!\\S)(\\d++|:(?!type\\s)\\S++)\\s++(:(?:invoke|ok|fail|info))\\s++(:?[^\\s:]\\S*+)");
+            Pattern.compile("(?<!\\S)(\\d++|:(?!type\\s)\\S++)\\s++(:(?i:invoke|ok|fail|info))\\s++(:?[^\\s:]\\S*+)");
 
     /** The start of a line of {@code history.txt}: even if the rest is damaged, it does not continue an error. */
     private static final Pattern PROCESS_COLUMN =
@@ -93,7 +94,8 @@ public final class JepsenLineReader {
     }
 
     private static @Nullable Matcher operation(String line) {
-        if (!line.contains(":in") && !line.contains(":ok") && !line.contains(":fail")) {
+        String lower = line.toLowerCase(Locale.ROOT);
+        if (!lower.contains(":in") && !lower.contains(":ok") && !lower.contains(":fail")) {
             return null; // most lines of a log, at a fraction of the pattern's cost
         }
         Matcher match = OPERATION.matcher(line).region(0, Math.min(line.length(), LONGEST_PREFIX));
@@ -153,7 +155,7 @@ public final class JepsenLineReader {
             continues = raw.error != null || line.endsWith("\t");
         } catch (IllegalArgumentException e) {
             // The nemesis prints sentences, and old logs put the reason for a failure in place of the value.
-            boolean checked = raw.process instanceof Long && match.group(2).matches(":invoke|:ok");
+            boolean checked = raw.process instanceof Long && match.group(2).matches("(?i):invoke|:ok");
             if (Limits.isExceeded(e) || (checked && !WORD.matcher(value).matches())) {
                 throw e;
             }

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +56,9 @@ public final class JsonHistoryReader {
 
     /** Whether an object is a whole operation: it has a start time, and is neither an invocation nor a nemesis event. */
     static boolean isRow(Map<String, ?> fields) {
-        boolean event = "invoke".equals(fields.get("type"))
-                || ("info".equals(fields.get("type")) && "nemesis".equals(fields.get("process")));
+        String type = String.valueOf(fields.get("type"));
+        boolean event = type.equalsIgnoreCase("invoke")
+                || (type.equalsIgnoreCase("info") && "nemesis".equals(fields.get("process")));
         Header header = new Header(List.copyOf(fields.keySet()));
         return !event && (header.has(Column.START) || (header.has(Column.END) && !fields.containsKey("type")));
     }
@@ -170,14 +170,14 @@ public final class JsonHistoryReader {
         events.add(raw);
     }
 
-    /** Home-made recorders print the names of an enum as they are, and 64-bit numbers as text. Values stay as they are. */
+    /** Home-made recorders pad names, and print 64-bit numbers as text. Values stay as they are. */
     private static @Nullable Object tidied(String name, @Nullable Object value) {
         if (!(value instanceof String || value instanceof Double)) {
             return value;
         }
         String text = String.valueOf(value).strip();
         return switch (name) {
-            case "type" -> text.toLowerCase(Locale.ROOT);
+            case "type" -> text;
             case "process", "index" ->
                 text.matches("\\d{1,19}(\\.0)?") ? EdnReader.whole(text.replace(".0", "")) : value;
             case "time" -> text.matches("\\d{1,19}") ? EdnReader.whole(text) : value;

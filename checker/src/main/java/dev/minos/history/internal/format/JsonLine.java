@@ -69,6 +69,7 @@ final class JsonLine {
             NAMES.stream().mapToLong(name -> word(name + '"')).toArray();
 
     private static final int FENCE = (int) word(JepsenEvents.FENCE);
+    private static final int ERR = (int) word("err\"");
     private static final long SEEK = word(JepsenEvents.SEEK);
     private static final byte[] FIELD_BY_HASH = fieldByHash();
     /** No event is shorter, and scanning shorter lines would take many times their size in memory. */
@@ -173,6 +174,9 @@ final class JsonLine {
         }
         int close = ByteSearch.endOfPlainText(buffer, from, end);
         at = close + 1;
+        if ((int) word == ERR) {
+            return kinds[ERROR] <= NULL ? ERROR : IGNORED;
+        }
         return close == end || buffer[close] != '"' || word == SEEK ? -1 : (int) word == FENCE ? TOKEN : IGNORED;
     }
 
@@ -305,7 +309,8 @@ final class JsonLine {
                 throw new IllegalArgumentException("expected a JSON object on each line");
             }
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
+                String name =
+                        kinds[ERROR] <= NULL && parser.currentName().equals("err") ? "error" : parser.currentName();
                 boolean seeks = parser.nextToken() == JsonToken.VALUE_TRUE && name.equals(JepsenEvents.SEEK);
                 int field = seeks ? FINAL : name.startsWith(JepsenEvents.FENCE) ? TOKEN : NAMES.indexOf(name);
                 if (field < 0) {

@@ -16,6 +16,7 @@ import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,9 @@ public final class JsonlReader {
     private void add() {
         to.line(lines.line());
         short type = name(JsonLine.TYPE, types);
+        if (type > info) {
+            type = types.id(types.all().get(type).toLowerCase(Locale.ROOT));
+        }
         if (type < 0 || type > info) {
             throw new IllegalArgumentException("expected \"type\" to be \"invoke\", \"ok\", \"fail\" or \"info\"");
         }
@@ -162,7 +166,8 @@ public final class JsonlReader {
         if (line.kind(JsonLine.VERSION) == JsonLine.LONG) {
             columns.version.set(row, line.number(JsonLine.VERSION));
         }
-        if (line.kind(JsonLine.TOKEN) == JsonLine.LONG && "acquire".equals(line.object(JsonLine.F))) {
+        if (line.kind(JsonLine.TOKEN) == JsonLine.LONG
+                && "acquire".equalsIgnoreCase((String) line.object(JsonLine.F))) {
             columns.version.set(row, line.number(JsonLine.TOKEN));
         }
         if (type != ok) {

@@ -33,8 +33,8 @@ public final class RowHistory {
     private static final Set<String> ATTEMPTS = Set.of("acquire", "release");
 
     /** What people write in a column of errors when there was none. */
-    private static final Set<String> NO_ERROR =
-            Set.of("0", "-", "--", "[]", "none", "null", "nil", "na", "n/a", "nan", "no", "false", "ok", "success");
+    private static final Set<String> NO_ERROR = Set.of(
+            "0", "-", "--", "[]", "none", "null", "nil", "<nil>", "na", "n/a", "nan", "no", "false", "ok", "success");
 
     private static final Set<String> ON_ONE_KEY =
             Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
@@ -179,13 +179,7 @@ public final class RowHistory {
         if (text == null) {
             throw row.bad(Column.F, "expected a function: read, write, cas, …");
         }
-        String f = text.toLowerCase(Locale.ROOT).substring(text.startsWith(":") ? 1 : 0);
-        return switch (f) {
-            case "get" -> Operation.READ;
-            case "put", "set" -> Operation.WRITE;
-            case "del" -> Operation.DELETE;
-            default -> f;
-        };
+        return Functions.standard(text);
     }
 
     private Outcome outcome(Row row) {

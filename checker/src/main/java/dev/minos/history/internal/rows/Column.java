@@ -16,7 +16,7 @@ public enum Column {
     END("end ended finish finished return complete completed completion stop"),
     OUTCOME("outcome status success ok type result"),
     RESULT("output result"),
-    ERROR("error"),
+    ERROR("error err errormessage errormsg errmsg exception errorcode errcode errno"),
     ACTUAL("actual"),
     MODE("mode"),
     NODE("node");

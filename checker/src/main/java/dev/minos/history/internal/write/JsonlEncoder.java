@@ -2,6 +2,7 @@ package dev.minos.history.internal.write;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.minos.history.Values;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -101,7 +102,7 @@ public final class JsonlEncoder {
             }
             json.writeEndObject();
         } else {
-            json.writeString(value.toString());
+            json.writeString(String.valueOf(value instanceof byte[] ? Values.canonical(value) : value));
         }
     }
 }

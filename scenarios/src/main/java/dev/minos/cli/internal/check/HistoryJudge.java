@@ -136,10 +136,12 @@ public record HistoryJudge(
             return new JudgedHistory(file, Format.JSONL.label(), "", none, 0, List.of(), verdict, true, List.of());
         }
         Format format = format(content);
-        History history = Histories.read(content, reading, progress.reading(Files.size(content)));
-        RecordedRun run = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory)
-                ? new RecordedRun(directory)
-                : null;
+        boolean isRun = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
+        // A run's workload knows its operations by the names that it gave them.
+        History history = isRun
+                ? Histories.read(content, reading, progress.reading(Files.size(content)))
+                : Histories.readStandardized(content, reading, progress.reading(Files.size(content)));
+        RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
         }

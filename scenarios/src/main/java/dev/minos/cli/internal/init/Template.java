@@ -22,7 +22,7 @@ public enum Template {
     SYSTEM("/dev/minos/systems/", "Fill in the lines marked TODO, then check the file: minos probe --system "),
     SCENARIO("/dev/minos/scenarios/", "Run it: minos run ");
 
-    private static final String EXTENSION = "\\.ya?ml$";
+    private static final String EXTENSION = "(?i)\\.ya?ml$";
 
     private final String schemaDirectory;
     private final String nextStep;

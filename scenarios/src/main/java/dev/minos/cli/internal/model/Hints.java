@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds mistakes in the options or in the recording that would explain a violation. Each hint is tried: the key of the
- * counterexample is checked again under its assumption and must pass. A hint never changes a verdict.
+ * counterexample is checked again under its assumption and must pass, at least up to the culprit. A hint never
+ * changes a verdict.
  */
 public final class Hints {
     private static final Pattern TIMEOUT = Pattern.compile("time[d_ -]*out|deadline", Pattern.CASE_INSENSITIVE);
@@ -110,17 +111,18 @@ public final class Hints {
             hints.add("the initial value and reads of nil would explain this together: with " + both.option()
                     + " --nil-read any " + both.effect().words());
         }
-        return hints;
+        return hints.isEmpty() && !Models.invariant(plain)
+                ? InitialHint.partial(trials, plain, counterexample.culprit())
+                : hints;
     }
 
     private boolean readsNil() {
         return operations.stream()
                 .filter(op -> op.outcome() == Outcome.OK)
-                .anyMatch(op -> op.f().equals(Operation.READ)
-                        ? op.result() == null
-                        : Transactions.areOf(plain)
-                                && Transactions.steps(op.result()).stream()
-                                        .anyMatch(step -> step.reads() && step.value() == null));
+                .anyMatch(op -> Transactions.areOf(plain)
+                        ? Transactions.steps(op.result()).stream()
+                                .anyMatch(step -> step.reads() && step.value() == null)
+                        : op.f().equals(Operation.READ) && op.result() == null);
     }
 
     /** An operation that is recorded as failed and seems to have taken effect. */

@@ -12,14 +12,13 @@ import dev.minos.history.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Models ignore failed operations, but many tests record a response such as "empty" as a failure. This checks a valid history
- * again with such failures as observations, and warns if that changes the verdict.
+ * Models ignore failed operations, but many tests record a response such as "empty" as a failure, or as an error without an
+ * outcome. This checks a valid history again with such failures as observations, and warns if that changes the verdict.
  */
 public final class IgnoredFailures {
     private static final Pattern ABSENT = Pattern.compile(
@@ -35,11 +34,9 @@ public final class IgnoredFailures {
     /** At most one warning for a history that passed {@code check} with these options. */
     public static List<String> warnings(
             History history, CheckOptions options, BiFunction<History, CheckOptions, CheckResult> check) {
-        int[] suspects = IntStream.range(0, history.size())
-                .filter(op -> history.outcome(op) == Outcome.FAIL
-                        && !history.refused(op)
-                        && mayObserve(history.f(op), history.error(op), options))
-                .toArray();
+        IntPredicate suspect =
+                op -> history.outcome(op) != Outcome.OK && !history.refused(op) && mayObserve(history, op, options);
+        int[] suspects = IntStream.range(0, history.size()).filter(suspect).toArray();
         if (suspects.length == 0 || Models.invariant(options.model())) {
             return List.of();
         }
@@ -47,17 +44,15 @@ public final class IgnoredFailures {
             List<Operation> all = IntStream.range(0, history.size())
                     .mapToObj(history::operation)
                     .toList();
-            Predicate<Operation> suspect =
-                    op -> op.outcome() == Outcome.FAIL && !op.refused() && mayObserve(op.f(), op.error(), options);
             Verdict verdict = check.apply(
-                            Rewrites.withObserving(all, suspect),
+                            Rewrites.withObserving(all, op -> suspect.test(op) ? history.ended(op) : History.NEVER),
                             options.withEngine(Engine.AUTO).withTimeout(LIMIT))
                     .verdict();
             if (verdict instanceof Verdict.Violated violated) {
                 // In a rewritten history, the process is the number of the operation.
                 Operation shown = violated.counterexample().operations().stream()
+                        .filter(op -> suspect.test(op.process()))
                         .map(op -> all.get(op.process()))
-                        .filter(suspect)
                         .reduce((first, last) -> last)
                         .orElse(all.get(suspects[0]));
                 return List.of(warning(shown, "is"));
@@ -73,8 +68,11 @@ public final class IgnoredFailures {
                 .toList();
     }
 
-    private static boolean mayObserve(String f, @Nullable String error, CheckOptions options) {
-        return switch (f) {
+    private static boolean mayObserve(History history, int op, CheckOptions options) {
+        String error = history.error(op);
+        boolean failed = history.outcome(op) == Outcome.FAIL;
+        // An indeterminate dequeue, like a read, counts only if its error says that nothing was there.
+        return switch (!failed && history.f(op).equals("dequeue") ? Operation.READ : history.f(op)) {
             case "dequeue" ->
                 error == null
                         || ABSENT.matcher(error).find()
@@ -84,7 +82,7 @@ public final class IgnoredFailures {
                         && ABSENT.matcher(error).find()
                         && !FAULT.matcher(error).find();
             case Operation.CAS ->
-                options.failedCas() == FailedCas.MISMATCH
+                (!failed || options.failedCas() == FailedCas.MISMATCH)
                         && error != null
                         && DIFFERENT.matcher(error).find();
             default -> false;
@@ -93,7 +91,11 @@ public final class IgnoredFailures {
 
     private static String warning(Operation failed, String verb) {
         String consequence = switch (failed.f()) {
-            case Operation.CAS -> "saw another value, the history " + verb + " invalid; use --failed-cas observe";
+            case Operation.CAS ->
+                "saw another value, the history " + verb + " invalid; "
+                        + (failed.outcome() == Outcome.FAIL
+                                ? "use --failed-cas observe"
+                                : "record them as :fail with the error mismatch");
             case Operation.READ -> "found nothing, the history " + verb + " invalid; record them as :ok with nil";
             default ->
                 "found the queue empty, the history " + verb + " invalid; record them as :ok with nil, or"

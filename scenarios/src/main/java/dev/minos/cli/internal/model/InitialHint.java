@@ -2,13 +2,16 @@ package dev.minos.cli.internal.model;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,27 @@ record InitialHint(String option, Trials.Effect effect) {
         return null;
     }
 
+    /** A hint at an initial value that explains everything up to the culprit, with the violation that then remains. */
+    static List<String> partial(Trials trials, Model<?> plain, Operation culprit) {
+        List<Operation> shown = trials.operations(trials.violated[0]);
+        History prefix = Rewrites.withIndeterminate(
+                shown.stream().filter(op -> op.invoked() < culprit.completed()).toList(),
+                op -> op.outcome() == Outcome.OK && op.completed() > culprit.completed());
+        for (Object guess : Transactions.areOf(plain)
+                ? new HashSet<>(InitialGuesses.ofRegisters(shown).values())
+                : InitialGuesses.of(plain, shown)) {
+            Model<?> model = Models.beginningWith(guess, plain);
+            if (trials.passes(prefix, model) && !trials.passes(prefix, trials.model())) {
+                return trials.check(trials.shown, model, null).stream()
+                        .flatMap(key -> Stream.ofNullable(key.counterexample()))
+                        .map(rest -> "the initial value would explain this, but with "
+                                + option(InitialOption.json(guess)) + " there is another violation. " + rest.sentence())
+                        .toList();
+            }
+        }
+        return List.of();
+    }
+
     private static @Nullable InitialHint common(Trials trials, Model<?> plain, @Nullable Object value) {
         return tried(trials, plain, InitialOption.json(value));
     }
@@ -56,9 +80,12 @@ record InitialHint(String option, Trials.Effect effect) {
     /** Tries the very text that the user would type: JSON cannot say every value of a history. */
     private static @Nullable InitialHint tried(Trials trials, Model<?> plain, String json) {
         Trials.Effect effect = trials.effect(InitialOption.parse(json), plain);
+        return effect == null ? null : new InitialHint(option(json), effect);
+    }
+
+    private static String option(String json) {
         String option = InitialOption.option(json);
-        String shown = option.length() <= LONGEST ? option : option.substring(0, LONGEST) + "...'";
-        return effect == null ? null : new InitialHint(shown, effect);
+        return option.length() <= LONGEST ? option : option.substring(0, LONGEST) + "...'";
     }
 
     /** For each key that needs an initial value, one with which it has no violation; all keys try a guess at once. */

@@ -36,15 +36,21 @@ public record ModelChoice(@Nullable String name, @Nullable InitialOption initial
     /** @throws IllegalArgumentException if the initial value is no state of the model, or two models fit */
     public Chosen forHistory(History history, Format format, ReadOptions.Keys keys) {
         String given = name == null && format == Format.PORCUPINE_KV ? APPENDING : name;
-        Recognition recognized = given == null ? Recognition.of(history) : null;
+        boolean hasSteps = Recognition.readsSteps(history);
+        Recognition recognized =
+                given != null ? null : hasSteps ? new Recognition("multi-register", "") : Recognition.of(history);
         Model<?> named =
                 given != null ? Models.named(given) : recognized != null ? Models.named(recognized.model()) : Models.KV;
+        if (hasSteps && Models.register(named)) {
+            throw new IllegalArgumentException(
+                    "the reads and writes are of several registers; use --model multi-register");
+        }
         List<String> notes = new ArrayList<>(recognized == null ? List.of() : List.of(recognized.note()));
         if (keys != ReadOptions.Keys.INDEPENDENT) {
             notes.addAll(Recognition.unreadKeys(history));
         }
-        Model<?> plain =
-                Models.withNilRead(nilRead, keys == ReadOptions.Keys.INDEPENDENT ? Models.independent(named) : named);
+        Model<?> plain = Models.withNilRead(
+                nilRead, hasSteps || keys == ReadOptions.Keys.INDEPENDENT ? Models.independent(named) : named);
         Function<String, Model<?>> alike = other -> new ModelChoice(other, initial, nilRead)
                 .forHistory(history, format, keys)
                 .model();

@@ -6,11 +6,15 @@ import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,17 @@ public record Recognition(String model, String others) {
 
     private static final Set<String> WITHOUT_ARGUMENT = Set.of("dequeue", "drain", "acquire", "release", "generate");
 
+    private static final List<List<String>> OBJECTS = List.of(
+            List.of("read", "write", "delete", "cas"),
+            List.of("read", "add"),
+            List.of("read", "add", "inc", "dec"),
+            List.of("read", "write", "append"),
+            List.of("read", "broadcast"),
+            List.of("generate"));
+
+    private static final Pattern WRITE_STEPS = Pattern.compile("(\\[[^\\[]+)?\\[\\[:?w(rite)?[, ]");
+    private static final Pattern READ_STEPS = Pattern.compile("\\[\\[:?r(ead)?[, ]");
+
     /** How many responses are looked at. */
     private static final int SAMPLE = 100;
 
@@ -40,9 +55,9 @@ public record Recognition(String model, String others) {
     }
 
     /**
-     * Null for registers, for transactions and for operations that no model has.
+     * Null for registers and for transactions.
      *
-     * @throws IllegalArgumentException if two objects fit, or a model has these operations under other names
+     * @throws IllegalArgumentException if two objects fit, or none has all these operations
      */
     static @Nullable Recognition of(History history) {
         Set<String> functions = functions(history);
@@ -76,6 +91,7 @@ public record Recognition(String model, String others) {
                 throw new IllegalArgumentException("no model has the operation \"" + f + "\"; for " + advice);
             }
         }
+        refuseStray(history, functions);
         boolean appends = functions.contains("append")
                 && Set.of("append", Operation.READ, Operation.WRITE).containsAll(functions)
                 && results(history).stream().allMatch(String.class::isInstance);
@@ -114,6 +130,36 @@ public record Recognition(String model, String others) {
                         "the value of the " + op.f() + " at index " + op.index() + " looks like Jepsen's [key value],"
                                 + " but is not read as one; use --independent to check each key separately")
                 .toList();
+    }
+
+    /** Names the operation that does not fit the object that most operations are for. */
+    private static void refuseStray(History history, Set<String> functions) {
+        if (functions.contains("txn") || OBJECTS.stream().anyMatch(object -> object.containsAll(functions))) {
+            return;
+        }
+        Function<List<String>, IntStream> strays =
+                object -> IntStream.range(0, history.size()).filter(op -> !object.contains(history.f(op)));
+        List<String> best = Collections.min(
+                OBJECTS, Comparator.comparingLong(object -> strays.apply(object).count()));
+        int op = strays.apply(best).findFirst().orElseThrow();
+        throw new IllegalArgumentException("the model that fits best has no operation \"" + history.f(op) + "\" (index "
+                + history.index(op) + "); remove it, or rename it to one of " + String.join(", ", best));
+    }
+
+    /** Whether reads return {@code [[r register value] ...]} where writes have {@code [[w register value] ...]}. */
+    static boolean readsSteps(History history) {
+        Matcher write = WRITE_STEPS.matcher(IntStream.range(0, history.size())
+                .filter(op -> history.f(op).equals(Operation.WRITE))
+                .mapToObj(op -> String.valueOf(history.values().get(history.argument(op))))
+                .findFirst()
+                .orElse(""));
+        boolean found = write.lookingAt()
+                && results(history).stream()
+                        .anyMatch(read -> READ_STEPS.matcher(read.toString()).find());
+        if (found && write.group(1) != null) {
+            throw new IllegalArgumentException("the values are Jepsen's [key steps]; read them with --independent");
+        }
+        return found;
     }
 
     private static boolean startsWithLogStep(History history) {

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -26,16 +27,20 @@ final class Rewrites {
 
     /** With the outcome of some operations unknown. */
     static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
-        return rewrite(operations, which, op -> false, value -> value);
+        return rewrite(operations, which, op -> History.NEVER, value -> value);
     }
 
-    /** With some failures as observations: a cas saw another value, and any other operation returned nil. */
-    static History withObserving(List<Operation> operations, Predicate<Operation> which) {
-        return rewrite(operations, op -> false, which, value -> value);
+    /**
+     * With some failures as observations: a cas saw another value, and any other operation returned nil.
+     *
+     * @param observedAt for the number of such a failure, the position of its response; else {@link History#NEVER}
+     */
+    static History withObserving(List<Operation> operations, IntUnaryOperator observedAt) {
+        return rewrite(operations, op -> false, observedAt, value -> value);
     }
 
     static History withOneNumberType(List<Operation> operations) {
-        return rewrite(operations, op -> false, op -> false, Rewrites::oneNumberType);
+        return rewrite(operations, op -> false, op -> History.NEVER, Rewrites::oneNumberType);
     }
 
     /** The same value for 7, 7.0 and "7", also inside collections. */
@@ -64,14 +69,16 @@ final class Rewrites {
     private static History rewrite(
             List<Operation> operations,
             Predicate<Operation> indeterminate,
-            Predicate<Operation> observing,
+            IntUnaryOperator observedAt,
             UnaryOperator<@Nullable Object> values) {
         long[] events = new long[2 * operations.size()];
         int count = 0;
         for (int i = 0; i < operations.size(); i++) {
             Operation op = operations.get(i);
             events[count++] = (long) op.invoked() << 32 | i;
-            if (op.outcome() != Outcome.INFO && !indeterminate.test(op)) {
+            if (observedAt.applyAsInt(i) != History.NEVER) {
+                events[count++] = (long) observedAt.applyAsInt(i) << 32 | i;
+            } else if (op.outcome() != Outcome.INFO && !indeterminate.test(op)) {
                 events[count++] = (long) op.completed() << 32 | i;
             }
         }
@@ -82,7 +89,7 @@ final class Rewrites {
             Operation op = operations.get(process);
             boolean ends = (int) (events[at] >>> 32) != op.invoked();
             to.at(ends ? op.completedNanos() : op.invokedNanos());
-            if (ends && observing.test(op)) {
+            if (ends && observedAt.applyAsInt(process) != History.NEVER) {
                 to.ok(process, op.f().equals(Operation.CAS) ? Boolean.FALSE : null);
             } else if (ends) {
                 complete(to, process, op, values);

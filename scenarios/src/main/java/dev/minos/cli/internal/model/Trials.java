@@ -94,9 +94,12 @@ final class Trials {
 
     /** The result of each key, in the order of {@link History#byKey}; empty if the trial could not be made. */
     List<KeyResult> check(History some, Model<?> model) {
+        // Few trials need a minimal counterexample. With one key, a grace period shortens nothing else.
+        return check(some, model, some.byKey().size() == 1 ? Duration.ZERO : null);
+    }
+
+    List<KeyResult> check(History some, Model<?> model, @Nullable Duration grace) {
         long left = deadline - System.nanoTime();
-        // No trial needs a minimal counterexample. With one key, a grace period shortens nothing else.
-        Duration grace = some.byKey().size() == 1 ? Duration.ZERO : null;
         try {
             return left <= 0
                     ? List.of()

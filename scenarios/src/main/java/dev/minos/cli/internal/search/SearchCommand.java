@@ -355,11 +355,11 @@ public final class SearchCommand implements Callable<Integer> {
 
     /** For its directory. */
     private String name() {
-        if (bin == null && hosts == null && !system.matches(".*\\.ya?ml")) {
+        if (bin == null && hosts == null && !system.matches("(?i).*\\.ya?ml")) {
             return system.substring(system.lastIndexOf('.') + 1);
         }
         return String.valueOf((bin == null ? Path.of(system) : bin).getFileName())
-                .replaceFirst("\\.ya?ml$", "");
+                .replaceFirst("(?i)\\.ya?ml$", "");
     }
 
     private Map<String, WorkloadSource> workloads(Place place, @Nullable MaelstromSearch maelstrom) throws IOException {
@@ -371,7 +371,7 @@ public final class SearchCommand implements Callable<Integer> {
         Map<String, WorkloadSource> named = new LinkedHashMap<>();
         for (String name : workloads) {
             WorkloadSource source = builtIn.get(name);
-            if (source == null && !name.matches(".*\\.ya?ml")) {
+            if (source == null && !name.matches("(?i).*\\.ya?ml")) {
                 throw new UsageException(
                         "There is no workload '" + name + "'." + Suggestion.of(name, List.copyOf(builtIn.keySet())));
             }
