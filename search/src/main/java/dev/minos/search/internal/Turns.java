@@ -36,24 +36,24 @@ final class Turns {
     }
 
     /**
-     * Settings that suit the strategy whose turn it is.
+     * A single node if one is due, with settings that suit the strategy whose turn it is.
      *
      * @param timeout of elections, in milliseconds; 0 for the store's own
      */
     ClusterSettings cluster(long number, ClusterUse use, long timeout, Generator.Speed speed) {
         List<Integer> sizes = generator.repertoire().sizes();
-        Strategy first = first(one -> share(one, sizes.get(0), timeout, speed) > 0, timeout, speed)
-                .orElseThrow();
-        boolean isSingle = first.suitsOneNode()
-                && !isSharded
-                && sizes.contains(1)
-                && singleMillis + 1_000 + 3 * speed.restart().toMillis() < SHARE_OF_SINGLE_NODES * millis
-                && (single == null || single.equals(use) || !single.isOfOneNode())
-                && share(first, 1, timeout, speed) > 0;
-        if (isSingle) {
+        boolean isSingleDue = !isSharded
+                && sizes.indexOf(1) > 0
+                && singleMillis + 2_000 + 3 * speed.restart().toMillis() < SHARE_OF_SINGLE_NODES * millis
+                && (single == null || single.equals(use) || !single.isOfOneNode());
+        Optional<Strategy> ofSingle =
+                first(one -> isSingleDue && one.suitsOneNode() && share(one, 1, timeout, speed) > 0, timeout, speed);
+        if (ofSingle.isPresent()) {
             single = use;
         }
-        return generator.cluster(number, timeout, speed, wish(first, isSingle ? 1 : sizes.get(0), speed));
+        Strategy first = ofSingle.or(() -> first(one -> share(one, sizes.get(0), timeout, speed) > 0, timeout, speed))
+                .orElseThrow();
+        return generator.cluster(number, timeout, speed, wish(first, ofSingle.isPresent() ? 1 : sizes.get(0), speed));
     }
 
     /** Charges it for an episode. One that has more to do on another cluster saves its time for that. */
