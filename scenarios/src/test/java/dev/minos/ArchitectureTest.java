@@ -64,6 +64,8 @@ final class ArchitectureTest {
             "fault.internal.support",
             // Counterexamples have the same words wherever they are shown.
             "checker.internal.text.Phrases",
+            // The trials of hints need no counterexample.
+            "checker.internal.dispatch.RegisterCheck",
             // The differences between reads of a set.
             "history.internal.column.Members",
             // Nodes that a system file starts.

@@ -63,6 +63,23 @@ public final class RegisterCheck implements PartCheck.Decider {
         return PartCheck.run(history, partition, run, () -> new RegisterCheck(history, partition, options, boundNanos));
     }
 
+    /** Whether every key is found linearizable. It explains no violation, which takes longer than finding one. */
+    public static boolean passes(History history, CheckOptions options) {
+        Partition partition = history.byKey();
+        RegisterCheck check = new RegisterCheck(history, partition, options, NO_BOUND);
+        CheckRun run = new CheckRun(options.withThreads(1), System.nanoTime(), done -> {});
+        return PartCheck.run(history, partition, run, () -> check::unexplained).stream()
+                .allMatch(key -> key.decision() == Decision.LINEARIZABLE);
+    }
+
+    private KeyResult unexplained(int part, SearchBudget budget, Effort effort) {
+        Stopwatch clock = new Stopwatch(System::nanoTime);
+        KeyHistory normalForm = normalForms.of(part);
+        Decided decided = new KeyDecider(normalForm, budget).decide(engine, effort);
+        boolean holds = decided.finding().is(Finding.Answer.YES) && normalForms.contradictoryRefusal(part) < 0;
+        return result(part, holds ? Decision.LINEARIZABLE : Decision.UNKNOWN, normalForm, decided, clock, null);
+    }
+
     @Override
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);

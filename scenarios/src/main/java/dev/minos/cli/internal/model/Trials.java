@@ -8,6 +8,7 @@ import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.dispatch.RegisterCheck;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -116,6 +117,14 @@ final class Trials {
 
     /** True if the history, which has one key, has no violation under this model. */
     boolean passes(History oneKey, Model<?> model) {
+        long left = deadline - System.nanoTime();
+        if (Models.register(model) && left > 0) {
+            try {
+                return RegisterCheck.passes(oneKey, options.withModel(model).withTimeout(Duration.ofNanos(left)));
+            } catch (IllegalArgumentException unfit) {
+                return false;
+            }
+        }
         return check(oneKey, model).stream().anyMatch(key -> key.decision() == Decision.LINEARIZABLE);
     }
 
