@@ -50,7 +50,7 @@ final class CoverageProperties {
     private static final Set<String> TRANSACTIONS = Set.of("list-append", "rw-register", "bank");
     private static final String CRASH_POINT = "crash point";
 
-    private record Ran(Episodes.Next episode, long millis) {
+    private record Ran(Planned episode, long millis) {
         List<Scenario> scenarios() {
             return episode.parts();
         }
@@ -105,7 +105,7 @@ final class CoverageProperties {
         List<Ran> all = new ArrayList<>();
         try {
             while (!isOver.test(all)) {
-                Episodes.Next next = episodes.next(all.size() + 1L, use);
+                Planned next = episodes.next(all.size() + 1L, use);
                 boolean hasDisks =
                         Objects.requireNonNull(use.settings()).needs().contains(Need.DISK);
                 List<RunResult> results = new ArrayList<>();
@@ -177,7 +177,7 @@ final class CoverageProperties {
                     store == SimulatedStore.SHARDS ? single == 0 : single > 0 && single < 0.2, store + ": " + single);
             assertEquals(
                     store != SimulatedStore.SHARDS && store != SimulatedStore.PRIMARY,
-                    all.stream().anyMatch(ran -> ran.episode().kind() == Episodes.Kind.MEASURING),
+                    all.stream().anyMatch(ran -> ran.episode().kind() == Planned.Kind.MEASURING),
                     store.name());
         }
     }
@@ -241,7 +241,7 @@ final class CoverageProperties {
         Episodes episodes = new Episodes(store, scope(store), seed, new SearchRecord());
         List<Ran> first = search(store, episodes, all -> all.size() == 25);
         for (boolean losesPower : List.of(false, true)) {
-            Episodes.Next failed = first.stream()
+            Planned failed = first.stream()
                     .map(Ran::episode)
                     .filter(one -> one.fitted().faults().stream().anyMatch(PowerFault.class::isInstance) == losesPower)
                     .findFirst()

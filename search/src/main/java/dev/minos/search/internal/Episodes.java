@@ -2,9 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
-import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Futility;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
@@ -33,17 +31,16 @@ import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.search.internal.Planned.Kind;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what each job runs next, and on which cluster, from what all have run before. Safe for use by many threads. */
@@ -73,60 +70,6 @@ final class Episodes {
 
     /** A file that a first start leaves unsynced is then known, and must not end every later episode. */
     private boolean hasFailedAtPowerLoss;
-
-    /** What an episode is for. */
-    enum Kind {
-        /** The scenario of an earlier finding. */
-        REGRESSION,
-        BURST,
-        MEASURING,
-        /** A burst that shows whether the store bears a shorter election timeout. */
-        TRIAL,
-        /** One of a {@link Strategy}. */
-        SCHEDULED
-    }
-
-    /**
-     * @param parts the scenarios of the drawn parts, fitted to the store
-     * @param expected faults for which its cluster is to be equipped
-     */
-    record Next(
-            Kind kind, @Nullable Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected) {
-        long number() {
-            return drawn.number();
-        }
-
-        Scenario fitted() {
-            return parts.get(0);
-        }
-
-        boolean aimsAtElections() {
-            return author != null && author.aimsAtElections();
-        }
-
-        /** The same, of which no step lasts or waits longer than this. */
-        Next within(Duration limit) {
-            UnaryOperator<Duration> cut = time -> Collections.min(List.of(time, limit));
-            List<Plan.Step> steps = new ArrayList<>();
-            for (Plan.Step step : fitted().plan().steps()) {
-                Trigger on = step.trigger();
-                Plan.Until until = step.until();
-                steps.add(new Plan.Step(
-                        cut.apply(step.at()),
-                        cut.apply(step.hold()),
-                        step.fault(),
-                        step.start(),
-                        on == null || on.limit() == null
-                                ? on
-                                : new Trigger(on.event(), on.argument(), on.delay(), cut.apply(on.limit())),
-                        until == null ? null : new Plan.Until(until.writes(), cut.apply(until.within()))));
-            }
-            List<Scenario> shorter = parts.stream()
-                    .map(part -> ScenarioBuilder.of(part, draft -> draft.plan = new Plan(steps)))
-                    .toList();
-            return kind == Kind.REGRESSION ? this : new Next(kind, author, drawn, shorter, expected);
-        }
-    }
 
     Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
         this.system = system;
@@ -177,7 +120,7 @@ final class Episodes {
         return system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
     }
 
-    synchronized Next next(long number, ClusterUse use) {
+    synchronized Planned next(long number, ClusterUse use) {
         Scenario old = regressions.poll();
         if (old != null) {
             Generator.Episode again = new Generator.Episode(
@@ -185,13 +128,13 @@ final class Episodes {
                     new Strategy.Draft(Flow.USUAL, old.plan().steps()),
                     List.of(new Generator.Part(old.workload().kind().word(), old, 0)),
                     List.of());
-            return new Next(Kind.REGRESSION, null, again, List.of(old), List.of());
+            return new Planned(Kind.REGRESSION, null, again, List.of(old), List.of());
         }
         SearchedSystem.UnfitException unfit = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 // Another draw for the same number, since the counts of the choices have changed.
-                Next opening = use.isOpening() ? opening(number, use) : null;
+                Planned opening = use.isOpening() ? opening(number, use) : null;
                 return opening == null ? drawn(number, use) : opening;
             } catch (SearchedSystem.UnfitException e) {
                 unfit = e;
@@ -202,7 +145,7 @@ final class Episodes {
     }
 
     /** The measurement and the bursts, on the store as it comes. Null when they are over. */
-    private @Nullable Next opening(long number, ClusterUse use) {
+    private @Nullable Planned opening(long number, ClusterUse use) {
         ClusterSettings settings = use.settings();
         if (settings == null) {
             settings = use.begin(
@@ -220,7 +163,7 @@ final class Episodes {
         return null;
     }
 
-    private Next drawn(long number, ClusterUse use) {
+    private Planned drawn(long number, ClusterUse use) {
         ClusterSettings settings = use.settings();
         if (settings == null
                 || isOutdated(use)
@@ -248,11 +191,11 @@ final class Episodes {
         }
     }
 
-    private Next burst(Kind kind, long number, ClusterSettings settings, String workload) {
+    private Planned burst(Kind kind, long number, ClusterSettings settings, String workload) {
         return next(kind, null, generator.burst(number, settings, speed(), workload), settings);
     }
 
-    private Next next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
+    private Planned next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
         List<Fault> expected = scope.repertoire().faults().stream()
                 .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
                 .map(fault -> fault.sample("n1", "n1"))
@@ -264,7 +207,7 @@ final class Episodes {
                         ? ScenarioBuilder.of(part, draft -> draft.timing = draft.timing.withWriteback())
                         : part)
                 .toList();
-        return new Next(kind, author, drawn, parts, expected);
+        return new Planned(kind, author, drawn, parts, expected);
     }
 
     private Generator.Speed speed() {
@@ -300,7 +243,7 @@ final class Episodes {
     }
 
     /** Whether a new cluster costs less than the data that this episode has left would. */
-    synchronized boolean hasSpoiled(Next episode) {
+    synchronized boolean hasSpoiled(Planned episode) {
         return speed().isLight() && episode.parts().stream().anyMatch(DataChoices::isBulky);
     }
 
@@ -346,7 +289,7 @@ final class Episodes {
     }
 
     /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
-    synchronized @Nullable String ended(ClusterUse use, Next episode, RunResult result, RunEvents events)
+    synchronized @Nullable String ended(ClusterUse use, Planned episode, RunResult result, RunEvents events)
             throws IOException {
         List<Long> changes = Elections.changes(events);
         boolean isChain = episode.aimsAtElections();
@@ -403,7 +346,7 @@ final class Episodes {
     }
 
     /** The failed cluster is gone, so other settings cost nothing. */
-    synchronized void failed(ClusterUse use, Next episode, boolean isKnown) {
+    synchronized void failed(ClusterUse use, Planned episode, boolean isKnown) {
         use.end();
         hasFailedAtPowerLoss |= episode.fitted().faults().stream().anyMatch(PowerFault.class::isInstance);
         if (isKnown) {
@@ -412,7 +355,7 @@ final class Episodes {
     }
 
     /** The next cluster has the store's own settings. Returns false if this one had them already. */
-    synchronized boolean couldNotRun(ClusterUse use, Next episode) {
+    synchronized boolean couldNotRun(ClusterUse use, Planned episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
         if (episode.author() != null) {
             episode.author().dropped(episode.drawn().draft());

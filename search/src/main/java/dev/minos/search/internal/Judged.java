@@ -26,10 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param result that of the workload which speaks for it: one with a new symptom, or with a known one, or one that passed
  * @param symptoms those of that workload that nothing excuses
  */
-record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List<FailureKind> symptoms) {
+record Judged(Planned episode, List<RunResult> all, RunResult result, List<FailureKind> symptoms) {
     /** @param all in the order of the episode's parts */
-    static Judged of(Episodes.Next episode, List<RunResult> all, Predicate<List<FailureKind>> areNew)
-            throws IOException {
+    static Judged of(Planned episode, List<RunResult> all, Predicate<List<FailureKind>> areNew) throws IOException {
         List<Judged> each = new ArrayList<>();
         for (RunResult result : all) {
             each.add(new Judged(episode, all, result, symptoms(episode, result)));
@@ -44,13 +43,13 @@ record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List
                         .thenComparing(one -> hasPassed(one.result)));
     }
 
-    private static List<FailureKind> symptoms(Episodes.Next episode, RunResult result) throws IOException {
+    private static List<FailureKind> symptoms(Planned episode, RunResult result) throws IOException {
         if (result.conclusion() != Conclusion.VIOLATED) {
             return List.of();
         }
         Set<FailureKind.Category> excused = result.observations().interrupted()
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
-                : episode.kind() == Episodes.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+                : episode.kind() == Planned.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
         return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
                 .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
                 .toList();
@@ -104,7 +103,7 @@ record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding,
                 Elections.changes(events).size(),
-                episode.kind() == Episodes.Kind.MEASURING,
+                episode.kind() == Planned.Kind.MEASURING,
                 all.stream().anyMatch(Elections::hasFailedOver),
                 crashes.steps(),
                 crashes.struck(),
@@ -115,7 +114,7 @@ record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List
     }
 
     /** The line of an episode that could not run. */
-    static Entry.Episode unstarted(Episodes.Next episode, Duration failover, String reason) {
+    static Entry.Episode unstarted(Planned episode, Duration failover, String reason) {
         return new Entry.Episode(
                 episode.number(),
                 episode.drawn().workload(),
@@ -131,7 +130,7 @@ record Judged(Episodes.Next episode, List<RunResult> all, RunResult result, List
                 List.of(),
                 "",
                 0,
-                episode.kind() == Episodes.Kind.MEASURING,
+                episode.kind() == Planned.Kind.MEASURING,
                 false);
     }
 

@@ -67,9 +67,9 @@ final class Probes {
     }
 
     /** Any episode may show that the measurement must be repeated. */
-    void learn(Episodes.Next episode, RunResult result, List<Long> changes, boolean hasPassed) {
+    void learn(Planned episode, RunResult result, List<Long> changes, boolean hasPassed) {
         Duration leastTimeout = pace.leastTimeout();
-        boolean isMeasuring = episode.kind() == Episodes.Kind.MEASURING;
+        boolean isMeasuring = episode.kind() == Planned.Kind.MEASURING;
         if (isMeasuring && pace.raiseTimeoutIfUnserved(result)) {
             probes = 0;
         } else if (!episode.aimsAtElections()) {

@@ -237,7 +237,7 @@ public final class Search {
     }
 
     private void episode(Job job, long number) throws IOException, InterruptedException {
-        Episodes.Next next = episodes.next(number, job.use)
+        Planned next = episodes.next(number, job.use)
                 .within(Duration.ofSeconds(Math.max(0, left().toSeconds())).plus(OVERTIME));
         Path run = job.work.resolve("episode");
         Trees.remove(run);
@@ -283,7 +283,7 @@ public final class Search {
         }
     }
 
-    private synchronized void judge(Job job, long number, Episodes.Next next, List<RunResult> results)
+    private synchronized void judge(Job job, long number, Planned next, List<RunResult> results)
             throws IOException, InterruptedException {
         Judged judged = Judged.of(next, results, symptoms -> findings.unexplained(symptoms) != null);
         RunResult result = judged.result();
@@ -324,10 +324,10 @@ public final class Search {
         }
     }
 
-    private void adaptJobs(Episodes.Next next, RunResult result) {
+    private void adaptJobs(Planned next, RunResult result) {
         Saturation load = result.conditions().saturation();
         // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
-        boolean isTelling = next.kind() == Episodes.Kind.MEASURING
+        boolean isTelling = next.kind() == Planned.Kind.MEASURING
                 ? !scope.repertoire().reportsLeader()
                 : next.author() != null && !next.drawn().draft().flow().saturates();
         if (load == null || !isTelling) {
@@ -354,7 +354,7 @@ public final class Search {
     }
 
     /** Random settings may not suit a store, so only a failure with its own settings, or several, end the search. */
-    private synchronized void couldNotRun(Job job, long number, Episodes.Next next, Path run, Exception cause)
+    private synchronized void couldNotRun(Job job, long number, Planned next, Path run, Exception cause)
             throws IOException {
         if (interrupted || isSatisfied()) {
             return;

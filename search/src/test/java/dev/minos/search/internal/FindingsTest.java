@@ -99,8 +99,8 @@ final class FindingsTest {
                 .map(one -> new Generator.Part(one.directory().getFileName().toString(), one.scenario(), 0))
                 .toList();
         Generator.Episode drawn = new Generator.Episode(1, new Strategy.Draft(Flow.USUAL, List.of()), parts, List.of());
-        Episodes.Next next = new Episodes.Next(
-                Episodes.Kind.SCHEDULED,
+        Planned next = new Planned(
+                Planned.Kind.SCHEDULED,
                 null,
                 drawn,
                 all.stream().map(RunResult::scenario).toList(),

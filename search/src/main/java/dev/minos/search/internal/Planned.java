@@ -1,0 +1,71 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Strategy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An episode that is ready to run.
+ *
+ * @param parts the scenarios of the drawn parts, fitted to the store
+ * @param expected faults for which its cluster is to be equipped
+ */
+record Planned(
+        Kind kind, @Nullable Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected) {
+    /** What an episode is for. */
+    enum Kind {
+        /** The scenario of an earlier finding. */
+        REGRESSION,
+        BURST,
+        MEASURING,
+        /** A burst that shows whether the store bears a shorter election timeout. */
+        TRIAL,
+        /** One of a {@link Strategy}. */
+        SCHEDULED
+    }
+
+    long number() {
+        return drawn.number();
+    }
+
+    Scenario fitted() {
+        return parts.get(0);
+    }
+
+    boolean aimsAtElections() {
+        return author != null && author.aimsAtElections();
+    }
+
+    /** The same, of which no step lasts or waits longer than this. */
+    Planned within(Duration limit) {
+        UnaryOperator<Duration> cut = time -> Collections.min(List.of(time, limit));
+        List<Plan.Step> steps = new ArrayList<>();
+        for (Plan.Step step : fitted().plan().steps()) {
+            Trigger on = step.trigger();
+            Plan.Until until = step.until();
+            steps.add(new Plan.Step(
+                    cut.apply(step.at()),
+                    cut.apply(step.hold()),
+                    step.fault(),
+                    step.start(),
+                    on == null || on.limit() == null
+                            ? on
+                            : new Trigger(on.event(), on.argument(), on.delay(), cut.apply(on.limit())),
+                    until == null ? null : new Plan.Until(until.writes(), cut.apply(until.within()))));
+        }
+        List<Scenario> shorter = parts.stream()
+                .map(part -> ScenarioBuilder.of(part, draft -> draft.plan = new Plan(steps)))
+                .toList();
+        return kind == Kind.REGRESSION ? this : new Planned(kind, author, drawn, shorter, expected);
+    }
+}
