@@ -7,6 +7,7 @@ import dev.minos.kv.http.IdentityHandler;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.identity.Identities;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.startup.AddressChange;
 import dev.minos.kv.internal.startup.ClusterAdmission;
 import dev.minos.kv.internal.startup.DataDirectory;
 import dev.minos.kv.internal.startup.ExitCode;
@@ -65,7 +66,11 @@ public final class KvNode implements AutoCloseable {
      * @throws StartException in one sentence; nothing is left running
      */
     public static KvNode start(NodeConfig config, Ending ending) throws StartException {
-        Peer self = config.self();
+        return start(config, config.self(), ending);
+    }
+
+    /** @param self this node with the addresses to listen on; the configuration has the advertised ones */
+    static KvNode start(NodeConfig config, Peer self, Ending ending) throws StartException {
         InetSocketAddress address = Objects.requireNonNull(self.http(), "a node needs an HTTP address");
         requireFree(self.raft(), "--raft");
         requireFree(address, "--http");
@@ -83,7 +88,7 @@ public final class KvNode implements AutoCloseable {
         });
         Parts parts = new Parts(data, executor);
         try {
-            return parts.start(config, ending);
+            return parts.start(config, self, ending);
         } catch (StartException e) {
             closeAll(e, parts);
             throw e;
@@ -112,7 +117,8 @@ public final class KvNode implements AutoCloseable {
             this.executor = executor;
         }
 
-        KvNode start(NodeConfig config, Ending ending) throws StartException, IOException, InterruptedException {
+        KvNode start(NodeConfig config, Peer bound, Ending ending)
+                throws StartException, IOException, InterruptedException {
             Peer self = config.self();
             PeerHttp peers;
             try {
@@ -130,10 +136,12 @@ public final class KvNode implements AutoCloseable {
                     Peer.hostAndPort(Objects.requireNonNull(self.http())),
                     identities,
                     data);
+            AddressChange change = new AddressChange(config, data, peers);
+            change.refuseCopy(cluster);
             ClusterAdmission admission = new ClusterAdmission(cluster, data);
             IdentityHandler identity =
                     new IdentityHandler(identities, data.groups(), data::holdsData, this::members, data);
-            HttpServer listening = HttpServer.listen(httpSettings(config, tokens), identity, peers, executor);
+            HttpServer listening = HttpServer.listen(httpSettings(config, bound, tokens), identity, peers, executor);
             http = listening;
             Introduction first = new Introduction(
                     self.id(), data, identities, peers, !config.join().isEmpty(), admission);
@@ -148,9 +156,17 @@ public final class KvNode implements AutoCloseable {
             }
             boolean isFounder = data.isFoundedBy(ids(config.peers()));
             RaftNode started = RaftNode.start(
-                    settings, self, admission.initialPeers(config.peers()), isFounder, executor, ending, cluster);
+                    settings,
+                    self,
+                    bound.raft(),
+                    admission.initialPeers(config.peers()),
+                    isFounder,
+                    executor,
+                    ending,
+                    cluster);
             raft = started;
             data.markUp();
+            change.detect(started);
             listening.serve(started);
             first.keepTelling(this::reachable);
             log.atInfo()
@@ -253,9 +269,9 @@ public final class KvNode implements AutoCloseable {
         return false;
     }
 
-    private static HttpSettings httpSettings(NodeConfig config, @Nullable Tokens tokens) {
+    private static HttpSettings httpSettings(NodeConfig config, Peer bound, @Nullable Tokens tokens) {
         return new HttpSettings(
-                Objects.requireNonNull(config.self().http()),
+                Objects.requireNonNull(bound.http()),
                 config.limits(),
                 config.security().tls(),
                 tokens,
@@ -329,6 +345,7 @@ public final class KvNode implements AutoCloseable {
      * @throws StartException when the cluster rejects it, or sends nothing for a minute
      */
     void join() throws StartException, IOException, InterruptedException {
+        new AddressChange(config, parts.data, peers).announce(raft);
         boolean isRemoved = raft.isRemoved();
         if (config.join().isEmpty() && isRemoved) {
             log.atWarn()

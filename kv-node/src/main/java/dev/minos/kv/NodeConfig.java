@@ -6,6 +6,7 @@ import dev.minos.kv.internal.startup.Security;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftSettings;
+import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import java.net.InetSocketAddress;
@@ -143,9 +144,10 @@ public record NodeConfig(
 
     /** Others are told this address, so it must be one by which they can reach it. */
     private static void requireConcrete(String flag, InetSocketAddress address) {
-        if (address.getAddress() != null && address.getAddress().isAnyLocalAddress()) {
+        if (PeerAddresses.isWildcard(address)) {
             throw new IllegalArgumentException(flag + " " + Peer.hostAndPort(address)
-                    + ": must be an address that the other nodes can connect to");
+                    + ": must be an address that the other nodes can connect to, unless you set --advertise"
+                    + flag.substring(1));
         }
     }
 

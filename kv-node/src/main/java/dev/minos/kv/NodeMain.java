@@ -6,6 +6,7 @@ import dev.minos.kv.internal.startup.ConfigFile;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.internal.startup.LimitOptions;
 import dev.minos.kv.internal.startup.NodeProcess;
+import dev.minos.kv.internal.startup.Security;
 import dev.minos.kv.internal.startup.SecurityOptions;
 import dev.minos.kv.internal.startup.TokenCommand;
 import dev.minos.kv.internal.startup.Training;
@@ -13,6 +14,7 @@ import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.KeyGroups;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftSettings;
+import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.store.StoreLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,6 +67,18 @@ public final class NodeMain implements Callable<Integer> {
             defaultValue = "127.0.0.1:9090",
             description = "Address for Raft traffic. Default: ${DEFAULT-VALUE}.")
     private String raft = "";
+
+    @Option(
+            names = "--advertise-http",
+            paramLabel = "HOST:PORT",
+            description = "HTTP address that clients and other nodes connect to. Default: --http.")
+    private @Nullable String advertiseHttp;
+
+    @Option(
+            names = "--advertise-raft",
+            paramLabel = "HOST:PORT",
+            description = "Raft address that other nodes connect to. Default: --raft.")
+    private @Nullable String advertiseRaft;
 
     @Option(
             names = "--peers",
@@ -253,7 +267,7 @@ public final class NodeMain implements Callable<Integer> {
         }
         NodeConfig settings = config();
         NodeProcess process = new NodeProcess(settings.data());
-        KvNode node = KvNode.start(settings, process);
+        KvNode node = KvNode.start(settings, bound(), process);
         process.closeAtExit(node);
         String scheme = settings.security().tls() == null ? "http" : "https";
         System.out.println("ready " + scheme + "://" + Peer.hostAndPort(node.http()));
@@ -269,7 +283,13 @@ public final class NodeMain implements Callable<Integer> {
             if (id == null || data == null) {
                 throw new IllegalArgumentException((id == null ? "--id" : "--data") + " is missing");
             }
-            Peer parsed = new Peer(id, address("--raft", raft), address("--http", http));
+            Peer bound = bound();
+            Security secured = security.security();
+            secured.requireSafe(bound);
+            Peer parsed = new Peer(
+                    id,
+                    advertiseRaft == null ? bound.raft() : advertised("--advertise-raft", advertiseRaft, secured),
+                    advertiseHttp == null ? bound.http() : advertised("--advertise-http", advertiseHttp, secured));
             Peer self = listeners.contains(id) ? parsed.as(Peer.Part.LISTENER) : parsed;
             List<Duration> election = electionTimeout();
             return new NodeConfig(
@@ -288,7 +308,7 @@ public final class NodeMain implements Callable<Integer> {
                     limits.limits(),
                     new StoreLimits(watchHistory, StoreLimits.DEFAULT.eventBytes(), StoreLimits.DEFAULT.sessions()),
                     failpoints == null ? null : address("--failpoints", failpoints),
-                    security.security(),
+                    secured,
                     onFollower(),
                     leaderLease == null
                             ? RaftSettings.defaultLeaderLease(election.get(1))
@@ -297,6 +317,21 @@ public final class NodeMain implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(spec).commandLine(), e.getMessage());
         }
+    }
+
+    /** This node with the addresses that it listens on. */
+    Peer bound() {
+        return new Peer(Objects.requireNonNull(id), address("--raft", raft), address("--http", http));
+    }
+
+    private static InetSocketAddress advertised(String flag, String text, Security secured) {
+        InetSocketAddress address = address(flag, text);
+        if (address.isUnresolved() || PeerAddresses.isWildcard(address) || address.getPort() == 0) {
+            throw new IllegalArgumentException(
+                    flag + " " + text + ": must be a known host and a port that the other nodes can connect to");
+        }
+        secured.requireSafe(flag, address);
+        return address;
     }
 
     private List<Duration> electionTimeout() {

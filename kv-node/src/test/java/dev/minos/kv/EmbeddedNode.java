@@ -51,7 +51,7 @@ public final class EmbeddedNode implements NodeRun {
         CommandLine line = NodeMain.commandLine().setErr(new PrintWriter(errors, true));
         line.setExecutionStrategy(parsed -> {
             try {
-                return serve(line.<NodeMain>getCommand().config()).number();
+                return serve(line.<NodeMain>getCommand()).number();
             } catch (KvNode.StartException | IOException | InterruptedException e) {
                 throw new CommandLine.ExecutionException(line, e.toString(), e);
             }
@@ -59,8 +59,8 @@ public final class EmbeddedNode implements NodeRun {
         return NodeMain.execute(line, arguments.toArray(String[]::new));
     }
 
-    private ExitCode serve(NodeConfig config) throws KvNode.StartException, IOException, InterruptedException {
-        try (KvNode node = KvNode.start(config, new Ended())) {
+    private ExitCode serve(NodeMain options) throws KvNode.StartException, IOException, InterruptedException {
+        try (KvNode node = KvNode.start(options.config(), options.bound(), new Ended())) {
             try {
                 node.join();
             } finally {

@@ -81,7 +81,7 @@ public final class KvGroup {
     private final AtomicLong silentTerm;
     private final Delays delays;
     private final ProgressMonitor progress;
-    private final PeerAddresses addresses;
+    final PeerAddresses addresses;
     private final ClusterIdentity identity;
     private final Membership membership;
     private final Snapshots snapshots;

@@ -5,14 +5,17 @@ import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.MemberCheck;
+import dev.minos.kv.raft.internal.group.PeerAddresses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -91,7 +94,7 @@ public final class Membership {
     }
 
     /**
-     * A new member, which has started with no members of its own. Adding a member twice changes nothing. The future
+     * A new member, which has started with no members of its own. Adding a member again updates its addresses. The future
      * times out after ten seconds, but the join continues while it makes progress; a repeated call waits for the same
      * join.
      */
@@ -108,18 +111,25 @@ public final class Membership {
         Optional<RaftPeer> known = current.all()
                 .filter(member -> member.getId().equals(added.getId()))
                 .findFirst();
-        if (known.isPresent()) {
-            return known.get().getAddress().equals(added.getAddress())
-                    ? timed(change(current, current))
-                    : refused("member " + peer.id() + " already exists at "
-                            + known.get().getAddress() + "; remove it first, and give the new node another id");
-        }
         Optional<RaftPeer> there = current.all()
-                .filter(member -> member.getAddress().equals(added.getAddress()))
+                .filter(member -> member.getAddress().equals(added.getAddress())
+                        && !member.getId().equals(added.getId()))
                 .findFirst();
         if (there.isPresent()) {
             return refused("member " + there.get().getId() + " already uses the address " + added.getAddress()
                     + "; remove it first");
+        }
+        if (known.isPresent()) {
+            return move(known.get(), PeerAddresses.moved(known.get(), peer));
+        }
+        boolean isRemote =
+                peer.raft().isUnresolved() || !peer.raft().getAddress().isLoopbackAddress();
+        if (isRemote
+                && Stream.of(division.getPeer().getAddress(), division.getPeer().getDataStreamAddress())
+                        .anyMatch(
+                                own -> own != null && !own.isEmpty() && PeerAddresses.isWildcard(Peer.address(own)))) {
+            return refused(division.getId() + " has no address that other hosts can connect to; restart it with"
+                    + " --advertise-http and --advertise-raft");
         }
         Join join = new Join(peer, joins);
         lastJoin = join;
@@ -131,6 +141,29 @@ public final class Membership {
                                 : current.voting(complete.toRaft())),
                 () -> members().has(peer.id()));
         return timed(join.result());
+    }
+
+    /** Only the member's own disk may take its place: another one would have forgotten its votes. */
+    private CompletableFuture<Void> move(RaftPeer from, RaftPeer to) {
+        if (from.getAddress().equals(to.getAddress())
+                && Objects.equals(from.getDataStreamAddress(), to.getDataStreamAddress())) {
+            Conf current = members();
+            return timed(change(current, current));
+        }
+        boolean isAlone = members().all().count() == 1 && joins.addresses().isMoving();
+        if (!isAlone
+                && !joins.identity()
+                        .runsAt(
+                                to.getId().toString(),
+                                Peer.address(joins.addresses().raft(to)),
+                                joins.tls())) {
+            return refused("member " + from.getId() + " already exists at " + from.getAddress()
+                    + ", and does not respond with its data at "
+                    + joins.addresses().raft(to)
+                    + "; check --advertise-raft and its certificate, or remove it and give the new node another id");
+        }
+        Conf current = members();
+        return timed(change(current, current.replacing(to)));
     }
 
     private @Nullable Join runningJoin() {
@@ -175,9 +208,17 @@ public final class Membership {
         String tooFew = "without " + id + ", too few voters sync their logs in time to form a quorum";
         return keepsQuorum
                 .thenComposeAsync(keeps -> keeps
-                        ? timed(change(current, next))
+                        ? removeIfUnmoved(current, next)
                         : busy(tooFew + "; remove those that are down or stalled first"))
                 .thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
+    }
+
+    /** Ratis compares only ids, so a list from before a move would undo it. */
+    private synchronized CompletableFuture<Void> removeIfUnmoved(Conf current, Conf next) {
+        return members().voters().get(0).getPriority()
+                        == current.voters().get(0).getPriority()
+                ? timed(change(current, next))
+                : busy("a member's address has just changed; try again");
     }
 
     /** Transfers the leadership to another member, if that keeps up with the log. */
@@ -311,8 +352,22 @@ public final class Membership {
             return new Conf(without(voters, id), without(listeners, id));
         }
 
-        private static List<RaftPeer> with(List<RaftPeer> peers, RaftPeer added) {
-            return Stream.concat(peers.stream(), Stream.of(added)).toList();
+        /** Ratis ignores a change of addresses alone, but not of priorities. They stay equal, and so have no effect. */
+        Conf replacing(RaftPeer moved) {
+            UnaryOperator<RaftPeer> next = peer -> ranked(peer.getId().equals(moved.getId()) ? moved : peer, 1);
+            return new Conf(
+                    voters.stream().map(next).toList(),
+                    listeners.stream().map(next).toList());
+        }
+
+        private RaftPeer ranked(RaftPeer peer, int raise) {
+            return RaftPeer.newBuilder(peer)
+                    .setPriority(voters.get(0).getPriority() + raise)
+                    .build();
+        }
+
+        private List<RaftPeer> with(List<RaftPeer> peers, RaftPeer added) {
+            return Stream.concat(peers.stream(), Stream.of(ranked(added, 0))).toList();
         }
 
         private static List<RaftPeer> without(List<RaftPeer> peers, String id) {

@@ -50,6 +50,7 @@ public final class ObservedGrpc implements RpcType {
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
                     .intercept(new Strain.Marking(observers))
                     .intercept(new FlushBeforeAck(observers::log))
+                    .intercept(observers.abstention())
                     .intercept(new RecipientCheck(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))
                     .addService(NodeProbe.service(observers.identity()))

@@ -6,6 +6,7 @@ import dev.minos.kv.raft.internal.group.KvStateMachine;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.raft.internal.group.RatisKeys;
 import dev.minos.kv.raft.internal.storage.LogCheck;
+import dev.minos.kv.raft.internal.task.AddressTracker;
 import dev.minos.kv.raft.internal.task.Balancer;
 import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
@@ -15,6 +16,7 @@ import dev.minos.kv.raft.internal.task.Watchdog;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
@@ -64,6 +67,7 @@ public final class RaftNode implements AutoCloseable {
     private final List<Chore> chores;
     private final ClusterIdentity identity;
     private final IdentityAgreement agreement;
+    private final AtomicBoolean isStopping;
 
     /**
      * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster
@@ -81,6 +85,20 @@ public final class RaftNode implements AutoCloseable {
     public static RaftNode start(
             RaftSettings settings,
             Peer self,
+            List<Peer> peers,
+            boolean isFounder,
+            Executor executor,
+            Ending ending,
+            ClusterIdentity identity)
+            throws IOException {
+        return start(settings, self, self.raft(), peers, isFounder, executor, ending, identity);
+    }
+
+    /** The same for a node that listens on another address than it advertises. */
+    public static RaftNode start(
+            RaftSettings settings,
+            Peer self,
+            InetSocketAddress bound,
             List<Peer> peers,
             boolean isFounder,
             Executor executor,
@@ -109,7 +127,8 @@ public final class RaftNode implements AutoCloseable {
                 .filter(peer -> peer.part() != Peer.Part.ACQUAINTANCE)
                 .map(Peer::toRaft)
                 .toList();
-        RaftServer server = server(settings, self, members, machines, observers);
+        PeerAddresses addresses = new PeerAddresses(self, peers, identity);
+        RaftServer server = server(settings, new Peer(self.id(), bound, null), members, machines, observers);
         try {
             // Before any group has read the addresses that are in its log: Ratis keeps the first that it hears for a
             // peer, and here that is our view.
@@ -130,7 +149,7 @@ public final class RaftNode implements AutoCloseable {
                                 identity,
                                 observers.gate(),
                                 observers.of(entry.getKey()).joining(),
-                                new PeerAddresses(self, peers, identity),
+                                addresses,
                                 settings.tls()),
                         executor));
             }
@@ -281,9 +300,11 @@ public final class RaftNode implements AutoCloseable {
         this.memory = memory;
         this.groups = List.copyOf(groups);
         this.identity = observers.identity();
+        this.isStopping = observers.abstention().isStopping();
         this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
         this.chores = List.of(
                 agreement,
+                new AddressTracker(server, groups.get(0), addresses(), settings.tls()),
                 new FirstElectionBackoff(
                         server.getProperties(),
                         this.groups.stream()
@@ -295,6 +316,10 @@ public final class RaftNode implements AutoCloseable {
                 new Balancer(this.groups));
         chores.forEach(Chore::start);
         groups.forEach(KvGroup::start);
+    }
+
+    public PeerAddresses addresses() {
+        return groups.get(0).addresses;
     }
 
     public String id() {
@@ -376,6 +401,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Before closing: transfers the leadership of each group that this node leads, where possible. */
     public void handOver() {
+        isStopping.set(true);
         chores.forEach(Chore::close);
         CompletableFuture.allOf(groups.stream()
                         .map(group -> group.membership().handOver())

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.CounterReads;
+import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class MembershipIT {
     }
 
     private static void refusesNonsense(TestCluster cluster, String leader) throws IOException {
-        String taken = "{\"id\":\"n4\",\"raft\":\"127.0.0.1:1\",\"http\":\"127.0.0.1:2\"}";
+        String taken = "{\"id\":\"n4\",\"raft\":\"127.0.0.1:" + FreePorts.next() + "\"}";
         assertEquals(409, post(cluster, leader, "/join", taken));
         assertEquals(409, post(cluster, leader, "/transfer", "{\"to\":\"n9\"}"));
         assertEquals(200, post(cluster, leader, "/remove", "{\"id\":\"n9\"}"));

@@ -1,11 +1,14 @@
 package dev.minos.kv.internal.cluster;
 
 import dev.minos.kv.identity.Identities;
+import dev.minos.kv.security.Tls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -138,6 +141,20 @@ public final class ClusterIdentity {
     /** Whether this node knows one of these disks, other than its own. */
     public boolean knowsAny(Collection<String> incarnations) {
         return incarnations.stream().anyMatch(other -> !other.equals(incarnation) && knows(other));
+    }
+
+    /** Whether a member responds at a Raft address, with the disk that it is known by. It blocks for up to 3 s. */
+    public boolean runsAt(String member, InetSocketAddress address, @Nullable Tls tls) {
+        String disk = disks == null ? null : disks.all().get(member);
+        try {
+            return NodeProbe.ask(address, tls)
+                    .filter(node ->
+                            node.id().equals(member) && node.holdsData() && Objects.equals(node.cluster(), id()))
+                    .filter(node -> disk == null || node.incarnations().contains(disk))
+                    .isPresent();
+        } catch (IOException unreachable) {
+            return false;
+        }
     }
 
     /** Whether this node has never met another disk. */

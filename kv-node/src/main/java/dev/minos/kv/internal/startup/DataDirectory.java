@@ -119,6 +119,18 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         return Boolean.parseBoolean(mark.getProperty(JOINED));
     }
 
+    /** The node's addresses as its cluster last accepted them; null if an older build ran last. */
+    @Nullable
+    String addresses() {
+        return mark.getProperty("addresses");
+    }
+
+    synchronized void recordAddresses(String addresses) throws IOException {
+        if (!addresses.equals(mark.setProperty("addresses", addresses))) {
+            write(root.resolve(MARK), mark);
+        }
+    }
+
     public synchronized void markJoined() throws IOException {
         mark.setProperty(JOINED, "true");
         write(root.resolve(MARK), mark);

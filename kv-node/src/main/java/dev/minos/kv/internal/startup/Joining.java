@@ -104,12 +104,7 @@ public final class Joining {
 
     private boolean isTakenIn(String address) throws KvNode.StartException, InterruptedException {
         try {
-            HttpResponse<String> reply = post(address);
-            Optional<String> location = reply.headers().firstValue("Location");
-            if (reply.statusCode() == 307 && location.isPresent()) {
-                // By hand: Java's client leaves the token behind when it follows.
-                reply = post(URI.create(location.get()).getAuthority());
-            }
+            HttpResponse<String> reply = ask(peers, address, self, groups);
             lastAnswer = reply.body();
             if (reply.statusCode() == 401 || reply.statusCode() == 403) {
                 throw refused("--join: the cluster does not accept this node's --node-token");
@@ -124,7 +119,19 @@ public final class Joining {
         }
     }
 
-    private HttpResponse<String> post(String address) throws IOException, InterruptedException {
+    /** Sends one request to add a node, or to record its new addresses. */
+    static HttpResponse<String> ask(PeerHttp peers, String address, Peer self, int groups)
+            throws IOException, InterruptedException {
+        HttpResponse<String> reply = post(peers, address, self, groups);
+        Optional<String> location = reply.headers().firstValue("Location");
+        // By hand: Java's client leaves the token behind when it follows.
+        return reply.statusCode() == 307 && location.isPresent()
+                ? post(peers, URI.create(location.get()).getAuthority(), self, groups)
+                : reply;
+    }
+
+    private static HttpResponse<String> post(PeerHttp peers, String address, Peer self, int groups)
+            throws IOException, InterruptedException {
         Map<String, String> body = new LinkedHashMap<>();
         body.put("id", self.id());
         body.put("raft", Peer.hostAndPort(self.raft()));
@@ -141,7 +148,7 @@ public final class Joining {
         return peers.client().send(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    private static KvNode.StartException refused(String sentence) {
+    static KvNode.StartException refused(String sentence) {
         return new KvNode.StartException(ExitCode.UNAVAILABLE, sentence, new IllegalStateException(sentence));
     }
 }

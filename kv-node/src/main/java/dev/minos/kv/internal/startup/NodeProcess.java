@@ -7,6 +7,7 @@ import dev.minos.kv.raft.Ending;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,11 @@ public final class NodeProcess implements Ending {
         NodeLogging.install();
         // Shorter than the other nodes keep an idle connection, so that no request meets one that is being closed.
         System.setProperty("jdk.httpclient.keepalive.timeout", "60");
+        // A member may return at another IP address. The JVM and gRPC would cache the old one for 30 s.
+        for (String ttl : List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
+            byDefault(ttl, "1");
+            java.security.Security.setProperty(ttl, System.getProperty(ttl));
+        }
         // An idle HTTP worker would spin and yield before it parks, on a core that another node needs.
         byDefault("jboss.threads.eqe.park-spins", "0");
         byDefault("jboss.threads.eqe.disable-mbean", "true");

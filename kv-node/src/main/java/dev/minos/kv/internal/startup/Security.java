@@ -39,7 +39,7 @@ public record Security(
         }
     }
 
-    private void requireSafe(String flag, InetSocketAddress address) {
+    public void requireSafe(String flag, InetSocketAddress address) {
         if (address.isUnresolved()) {
             throw new IllegalArgumentException(flag + " " + address.getHostString() + ": unknown host");
         }

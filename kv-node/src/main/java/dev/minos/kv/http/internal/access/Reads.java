@@ -97,7 +97,7 @@ public final class Reads {
     }
 
     /** The leader confirms by its majority; a follower lets the leader do so, and then waits for its own apply. */
-    private CompletableFuture<Void> confirmed(KvGroup group) {
+    public CompletableFuture<Void> confirmed(KvGroup group) {
         CompletableFuture<Long> index = group.leads()
                 ? group.readIndex()
                 : askingTheLeaders.computeIfAbsent(group, this::rounds).join();

@@ -46,6 +46,7 @@ public final class Routes {
         LeaseHandler leases = new LeaseHandler(raft, replies, reads, writes, clock);
         PageHandler pages = new PageHandler(raft, replies, reads);
         StatusHandler status = new StatusHandler(raft, metrics);
+        HealthHandler health = new HealthHandler(raft, reads, executor);
         MembershipHandler members = new MembershipHandler(raft, replies, leaders, peers, identity);
         SnapshotHandler snapshots = new SnapshotHandler(raft, replies);
         BackupHandler backups = new BackupHandler(raft, replies, reads);
@@ -92,7 +93,7 @@ public final class Routes {
                 Route.plain(Access.READ, "GET", "/backup", (e, target, body) -> backups.get(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/metrics", (e, target, body) -> status.metrics(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/status", (e, target, body) -> status.status(e)),
-                Route.plain(Access.EVERYBODY, "GET", "/health", (e, target, body) -> status.health(e)),
+                Route.plain(Access.EVERYBODY, "GET", "/health", (e, target, body) -> health.get(e)),
                 Route.plain(Access.EVERYBODY, "GET", "/openapi.json", (e, target, body) -> status.openApi(e)));
     }
 }

@@ -119,29 +119,6 @@ public record StatusHandler(RaftNode raft, Metrics metrics) {
         return body;
     }
 
-    /** Red while a group is without a leader, is stalled or commits too slowly. */
-    void health(HttpServerExchange exchange) {
-        if (raft.groups().stream().anyMatch(KvGroup::isStalled)) {
-            Replies.sendError(
-                    exchange,
-                    503,
-                    "not_ready",
-                    "this node does not keep up with the log; check its disk and its network",
-                    true);
-        } else if (raft.groups().stream().allMatch(group -> group.status().ready())) {
-            Replies.sendJson(exchange, 200, Map.of("healthy", true));
-        } else if (raft.groups().stream().anyMatch(StatusHandler::hasLeaderButNoCommits)) {
-            Replies.sendError(exchange, 503, "not_ready", "writes do not commit in time; check the disks", true);
-        } else {
-            Replies.sendError(exchange, 503, "no_leader", "this node knows no ready leader", true);
-        }
-    }
-
-    private static boolean hasLeaderButNoCommits(KvGroup group) {
-        return !group.delays().commits()
-                && (group.division().getInfo().isLeader() ? group.leads() : group.leader() != null);
-    }
-
     void metrics(HttpServerExchange exchange) {
         GaugeSnapshot quota = storeGauge("minos_quota_bytes", "Storage quota in bytes; 0 for none.", Store::quotaBytes);
         GaugeSnapshot used = storeGauge("minos_quota_used_bytes", "Bytes counted against the quota.", Store::usedBytes);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -27,6 +28,7 @@ public final class Observers {
     private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
     private final ClusterIdentity identity;
     private final FormatGate gate;
+    private final Abstention abstention = new Abstention(new AtomicBoolean());
     private final RaftGroupId first;
     private volatile @Nullable RaftServer server;
 
@@ -43,6 +45,10 @@ public final class Observers {
 
     boolean isFirst(RaftGroupId id) {
         return first.equals(id);
+    }
+
+    public Abstention abstention() {
+        return abstention;
     }
 
     public FormatGate gate() {

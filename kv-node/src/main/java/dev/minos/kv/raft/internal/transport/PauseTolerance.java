@@ -10,11 +10,14 @@ import org.apache.ratis.server.leader.LogAppender;
  * Any thread.
  */
 final class PauseTolerance {
+    private final long createdNanos = System.nanoTime();
     private long askedNanos = System.nanoTime();
     private boolean hasResponded;
+    private boolean hasEverResponded;
 
     synchronized void responded() {
         hasResponded = true;
+        hasEverResponded = true;
     }
 
     synchronized void asking(LogAppender appender) {
@@ -24,12 +27,26 @@ final class PauseTolerance {
 
     private synchronized boolean excuse(LogAppender appender) {
         long unaskedMillis = (System.nanoTime() - askedNanos) / 1_000_000;
-        if (hasResponded && unaskedMillis > appender.getServer().properties().minRpcTimeoutMs()) {
+        if ((hasResponded && unaskedMillis > appender.getServer().properties().minRpcTimeoutMs())
+                || isConnecting(appender)) {
             hasResponded = false;
             appender.getFollower().updateLastRpcResponseTime();
             return true;
         }
         return false;
+    }
+
+    /** A new leader's first requests wait for connections and TLS handshakes, so they get four timeouts instead of one. Entries and heartbeats have a connection each. */
+    private boolean isConnecting(LogAppender appender) {
+        var timeouts = appender.getServer().properties();
+        long ageMillis = (System.nanoTime() - createdNanos) / 1_000_000;
+        return ageMillis < 3L * timeouts.maxRpcTimeoutMs()
+                && Math.min(
+                                ageMillis,
+                                appender.getFollower().getLastRpcResponseTime().elapsedTimeMs())
+                        > timeouts.minRpcTimeoutMs() * 3L / 4
+                && appender.getServer().getRaftConf().getPeer(appender.getFollowerId()) != null
+                && (hasEverResponded || !appender.getServer().getInfo().isLeaderReady());
     }
 
     /** Ratis' check may be the first thread to resume. It calls only {@code getFollower}, which is final, hence a proxy. */

@@ -1,0 +1,68 @@
+package dev.minos.kv.raft.internal.task;
+
+import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.raft.Chore;
+import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.internal.group.PeerAddresses;
+import dev.minos.kv.security.Tls;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.function.CheckedFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconnects to members whose address has changed. Ratis keeps the first address of an id for good and has no API to
+ * replace it, so this wraps its private factory of connections.
+ */
+public final class AddressTracker extends Chore {
+    private final Map<RaftPeerId, String> dialed = new ConcurrentHashMap<>();
+    private final PeerProxyMap<?> connections;
+    private final KvGroup group;
+    private final PeerAddresses addresses;
+    private final @Nullable Tls tls;
+
+    @SuppressWarnings("unchecked") // The type of the field.
+    public AddressTracker(RaftServer server, KvGroup group, PeerAddresses addresses, @Nullable Tls tls) {
+        super("minos-addresses", Duration.ofMillis(250));
+        this.connections = ((GrpcServicesImpl) ((StampingRpc) server.getServerRpc()).grpc()).getProxies();
+        this.group = group;
+        this.addresses = addresses;
+        this.tls = tls;
+        try {
+            Field field = PeerProxyMap.class.getDeclaredField("createProxy");
+            field.setAccessible(true);
+            var plain = (CheckedFunction<RaftPeer, Object, IOException>) field.get(connections);
+            CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> plain.apply(RaftPeer.newBuilder(peer)
+                    .setAddress(dialed.getOrDefault(peer.getId(), peer.getAddress()))
+                    .build());
+            field.set(connections, redirected);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Ratis has no PeerProxyMap.createProxy", e);
+        }
+    }
+
+    @Override
+    protected void look() {
+        for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
+            for (RaftPeer peer : group.division().getRaftConf().getCurrentPeers(role)) {
+                if (group.leader() == null) {
+                    addresses.lookFor(peer, tls);
+                }
+                String address = addresses.raft(peer);
+                if (PeerAddresses.hasMoved(peer) && !address.equals(dialed.put(peer.getId(), address))) {
+                    connections.resetProxy(peer.getId());
+                }
+            }
+        }
+    }
+}

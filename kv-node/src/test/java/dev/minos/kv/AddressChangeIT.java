@@ -1,0 +1,94 @@
+package dev.minos.kv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.kv.fixture.FreePorts;
+import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
+import dev.minos.testing.TakesLong;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that restart at other addresses. */
+final class AddressChangeIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void aMovedFounderCanBeJoined() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.stop("n1");
+            cluster.node("n1").move();
+            cluster.launchAlone("n1");
+            cluster.awaitHealthy("n1");
+            cluster.join("n2", "n1");
+            assertAllServe(cluster);
+            cluster.makeLeader("n2");
+            assertAllServe(cluster);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--groups=1", "--groups=2", "--listeners=n3"})
+    @TakesLong
+    void membersMoveOneByOneAndReturnTogether(String flag) throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, flag.contains("listeners") ? 4 : 3, flag)) {
+            List<Runnable> returns = new ArrayList<>();
+            assertAllServe(cluster);
+            for (String id : cluster.ids()) {
+                TestNode node = cluster.node(id);
+                List<String> old = List.of(node.raft, node.http);
+                returns.add(() -> {
+                    node.raft = old.get(0);
+                    node.http = old.get(1);
+                });
+                cluster.stop(id);
+                node.move();
+                cluster.launch(id);
+                assertAllServe(cluster);
+            }
+            cluster.stop(cluster.ids());
+            returns.forEach(Runnable::run);
+            assertAllServe(cluster.start());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void anAddressAtWhichTheMemberDoesNotRespondIsRefused() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
+            assertAllServe(cluster);
+            cluster.stop("n3");
+            cluster.launch("n3", "--advertise-raft", "127.0.0.1:" + FreePorts.next());
+            assertEquals(69, cluster.awaitExit("n3"));
+            assertTrue(cluster.output("n3").contains("start it at " + cluster.node("n3").raft), cluster.output("n3"));
+            cluster.launch("n3");
+            assertAllServe(cluster);
+        }
+    }
+
+    private static void assertAllServe(TestCluster cluster) {
+        for (String id : cluster.ids()) {
+            cluster.await(
+                    id + " to be healthy",
+                    Duration.ofSeconds(25),
+                    () -> cluster.get(id, "/health").statusCode() == 200);
+        }
+        cluster.put("key", "value");
+        for (String id : cluster.ids()) {
+            assertEquals(200, cluster.read(id, "/key/key").statusCode());
+            for (String other : cluster.ids()) {
+                String addresses = cluster.node(other).raft + "\",\"http\":\"" + cluster.node(other).http;
+                cluster.await(
+                        id + " to know " + addresses, () -> cluster.status(id).contains(addresses));
+            }
+        }
+    }
+}
