@@ -90,9 +90,12 @@ public record CheckText(PrintWriter out) {
             printCut("      " + line);
         }
         out.println();
-        if (found.size() > 1) {
-            String names = AnomalyText.first(found.stream().skip(1).map(Counterexample::key), KEYS_NAMED);
-            printCut("    and " + (found.size() - 1) + (found.size() == 2 ? " more key: " : " more keys: ") + names);
+        // A set has a counterexample for each element.
+        List<?> others =
+                found.stream().map(Counterexample::key).distinct().skip(1).toList();
+        if (!others.isEmpty()) {
+            String names = AnomalyText.first(others.stream(), KEYS_NAMED);
+            printCut("    and " + others.size() + (others.size() == 1 ? " more key: " : " more keys: ") + names);
         }
     }
 
