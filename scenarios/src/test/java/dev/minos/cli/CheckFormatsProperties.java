@@ -19,8 +19,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One history gets the same verdict, warnings and hints in every format and spelling. Its operations follow one another, each
@@ -129,12 +132,34 @@ class CheckFormatsProperties {
             write [4,[['w',0,1]]];read [4,[['w',0,1]]]                    | ^0$
             write [5,[['w',0,1]]];read [5,[['r',0,1]]]                    | ^64.*--independent
             write [['w',0,1],['w',1,2]];read [['r',1,2]]                  | ^0$
+            write [['write','ann']];write [['read','bo']];read [['read','bo']]  | ^0$
+            write [4,[['w',1,2]]];write [4,[['r',1,3]]];read [4,[['r',1,3]]]    | ^0$
+            write [['write',1]];write [['read',1]];read [['read',2]]            | ^1
+            write [4,[['w',1,2]]];read [4,[['w',1,3]]];read [4,[['r',1,3]]]     | ^64.*step that writes
             """)
     void everyFormatGetsTheRightResult(String history, String pattern) throws IOException {
         List<String> operations = List.of(history.split(";", -1));
         String result = check(Layout.EDN.text(operations, Spelling.STANDARD));
         assertTrue(Pattern.compile(pattern).matcher(result).find(), result);
         formatAndSpellingChangeNothing(operations);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0.0", "00000", "200", "NO_ERROR", "no error", "undefined", "\\N", "<nil>", "[]"})
+    void aWriteIsIndeterminateOnlyIfSomeColumnHasAnError(String none) throws IOException {
+        String rows = "op,value,start,end,error,error_code\nput,1,0,1,,\nput,2,2,3,%s,%s\nget,1,4,5,,\n";
+        assertEquals('1', check(rows.formatted(none, none)).charAt(0));
+        assertEquals("0", check(rows.formatted(none, "14")));
+        assertEquals("0", check(rows.formatted("timeout", none)));
+    }
+
+    @Test
+    void aBenchmarkReadsTheSameNames(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("history"), Layout.JSONL.text(List.of("write 1", "read 1"), Spelling.GO));
+        StringWriter output = new StringWriter();
+        PrintWriter to = new PrintWriter(output);
+        assertEquals(0, Main.execute(to, to, "check", "--bench", "1", file.toString()), output::toString);
     }
 
     /** The exit code, warnings, hints and errors, without indexes, which are line numbers in rows. */

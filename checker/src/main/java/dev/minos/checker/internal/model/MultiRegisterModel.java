@@ -151,6 +151,10 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
             if (!reads && !f.equals(Operation.WRITE) && !f.equals("w")) {
                 throw malformed(operation);
             }
+            if (!reads && operation.f().equals(Operation.READ)) {
+                throw new IllegalArgumentException(
+                        "the read at index " + operation.index() + " has a step that writes; record it as a txn");
+            }
             steps.add(new Step(reads, Objects.requireNonNull(step.get(1)), step.get(2)));
         }
         return steps;

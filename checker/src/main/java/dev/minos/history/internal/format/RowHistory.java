@@ -13,7 +13,6 @@ import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +30,6 @@ public final class RowHistory {
 
     /** These take no boolean, so one as their value says whether they were done. */
     private static final Set<String> ATTEMPTS = Set.of("acquire", "release");
-
-    /** What people write in a column of errors when there was none. */
-    private static final Set<String> NO_ERROR = Set.of(
-            "0", "-", "--", "[]", "none", "null", "nil", "<nil>", "na", "n/a", "nan", "no", "false", "ok", "success");
 
     private static final Set<String> ON_ONE_KEY =
             Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
@@ -94,7 +89,7 @@ public final class RowHistory {
                 .filter(r -> !timeline.hasEnd(r) && outcome(rows.get(r)) == Outcome.FAIL)
                 .forEach(r -> add(2 * r + 1));
         long unstated = rows.stream()
-                .filter(row -> row.text(Column.OUTCOME) == null && error(row) != null)
+                .filter(row -> row.text(Column.OUTCOME) == null && row.error() != null)
                 .count();
         if (unstated > 0) {
             to.note("rows with an error and no outcome are indeterminate: " + unstated + " of " + rows.size());
@@ -154,7 +149,7 @@ public final class RowHistory {
     private void complete(int lane, Row row) {
         int open = to.openRow(lane);
         Outcome outcome = outcome(row);
-        String error = row.word(Column.OUTCOME).equals(Operation.MISMATCH) ? Operation.MISMATCH : error(row);
+        String error = row.word(Column.OUTCOME).equals(Operation.MISMATCH) ? Operation.MISMATCH : row.error();
         switch (outcome) {
             case OK -> {
                 Object result = cell(row, Column.RESULT);
@@ -186,20 +181,13 @@ public final class RowHistory {
         String word = row.word(Column.OUTCOME);
         if (row.text(Column.OUTCOME) == null || word.equals("null")) {
             // An error without an outcome does not say whether the operation took effect.
-            return error(row) == null ? Outcome.OK : Outcome.INFO;
+            return row.error() == null ? Outcome.OK : Outcome.INFO;
         }
         Outcome outcome = OutcomeWords.of(word);
         if (outcome == null) {
             throw row.bad(Column.OUTCOME, "expected ok, fail (definitely no effect) or info (indeterminate)");
         }
         return outcome;
-    }
-
-    private @Nullable String error(Row row) {
-        Object error = cell(row, Column.ERROR);
-        boolean none =
-                error == null || NO_ERROR.contains(error.toString().strip().toLowerCase(Locale.ROOT));
-        return none ? null : row.text(Column.ERROR);
     }
 
     private @Nullable Object key(Row row) {

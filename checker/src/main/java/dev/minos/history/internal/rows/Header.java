@@ -27,6 +27,9 @@ public final class Header {
     private final List<String> names;
     private final Map<Column, Integer> positions = new EnumMap<>(Column.class);
     private final List<String> ignored = new ArrayList<>();
+    /** The positions of all columns of errors, such as a code and a message, in order of preference. */
+    final List<Integer> errors = new ArrayList<>();
+
     private @Nullable String repeated;
 
     /** Case, spaces and punctuation in the names do not matter. */
@@ -38,10 +41,13 @@ public final class Header {
             for (String name : column.names()) {
                 int at = stems.indexOf(name);
                 if (at >= 0) {
-                    positions.put(column, at);
+                    positions.putIfAbsent(column, at);
                     stems.set(at, "");
                     repeated = Collections.frequency(plain, plain.get(at)) > 1 ? names.get(at) : repeated;
-                    break;
+                    if (column != Column.ERROR) {
+                        break;
+                    }
+                    errors.add(at);
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.minos.history.internal.rows;
 
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param cells in the order of the header; times are still text, so that no digit is lost
  */
 public record Row(long line, Header header, List<@Nullable Object> cells) {
+    /** What people write in a column of errors when there was none. */
+    private static final Pattern NO_ERROR = Pattern.compile(
+            "(?i)-{0,2}|(-?0+|200)([.,]0+)?|\\[\\s*]|\\\\N|none|null|nil|<nil>|undefined|n/?a|nan|no(.?error)?|false|ok|success");
+
     /** Null if the column is absent or the cell is empty. */
     public @Nullable Object get(Column column) {
         int at = header.position(column);
@@ -34,6 +39,17 @@ public record Row(long line, Header header, List<@Nullable Object> cells) {
         int at = header.names().indexOf(name);
         Object cell = at < 0 || at >= cells.size() ? null : cells.get(at);
         return cell == null ? "" : Header.plain(cell.toString());
+    }
+
+    /** The first error that any of its columns reports; null if there was none. */
+    public @Nullable String error() {
+        for (int at : header.errors) {
+            String text = at < cells.size() ? String.valueOf(cells.get(at)).strip() : "";
+            if (!NO_ERROR.matcher(text).matches()) {
+                return text;
+            }
+        }
+        return null;
     }
 
     public boolean isAppend() {

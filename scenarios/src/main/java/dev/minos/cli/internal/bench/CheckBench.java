@@ -94,7 +94,7 @@ public final class CheckBench {
         List<History> histories = new ArrayList<>();
         CheckOptions options = judge.options();
         for (Path file : files) {
-            History history = Histories.read(file, judge.reading());
+            History history = Histories.readStandardized(file, judge.reading(), bytes -> {});
             options = judge.fitting(file, history);
             if (!Models.register(options.model())) {
                 return null;
@@ -151,21 +151,21 @@ public final class CheckBench {
         long rounds = (long) WARM_UP_ROUNDS * repetitions;
         for (long round = 0; round < rounds && System.nanoTime() - start < WARM_UP.toNanos(); round++) {
             for (Path file : files) {
-                History history = Histories.read(file, judge.reading());
+                History history = Histories.readStandardized(file, judge.reading(), bytes -> {});
                 Linearizability.check(history, judge.fitting(file, history));
             }
         }
     }
 
     private Row measure(Path file) throws IOException {
-        CheckOptions options = judge.fitting(file, Histories.read(file, judge.reading()));
+        CheckOptions options = judge.fitting(file, Histories.readStandardized(file, judge.reading(), bytes -> {}));
         double[] read = new double[repetitions];
         double[] decide = new double[repetitions];
         double[] explain = new double[repetitions];
         Row row = new Row();
         for (int i = 0; i < repetitions; i++) {
             long start = System.nanoTime();
-            History history = Histories.read(file, judge.reading());
+            History history = Histories.readStandardized(file, judge.reading(), bytes -> {});
             read[i] = (System.nanoTime() - start) / 1e6;
             Verdict found = Linearizability.check(history, options);
             explain[i] = found.explainNanos() / 1e6;

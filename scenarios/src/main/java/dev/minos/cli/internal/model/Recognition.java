@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,20 +147,26 @@ public record Recognition(String model, String others) {
                 + history.index(op) + "); remove it, or rename it to one of " + String.join(", ", best));
     }
 
-    /** Whether reads return {@code [[r register value] ...]} where writes have {@code [[w register value] ...]}. */
+    /**
+     * Whether reads return {@code [[r register value] ...]} where writes have {@code [[w register value] ...]}. If the former is
+     * also written, both are values of one register.
+     */
     static boolean readsSteps(History history) {
-        Matcher write = WRITE_STEPS.matcher(IntStream.range(0, history.size())
-                .filter(op -> history.f(op).equals(Operation.WRITE))
-                .mapToObj(op -> String.valueOf(history.values().get(history.argument(op))))
-                .findFirst()
-                .orElse(""));
+        Matcher write = WRITE_STEPS.matcher(written(history).findFirst().orElse(""));
         boolean found = write.lookingAt()
-                && results(history).stream()
-                        .anyMatch(read -> READ_STEPS.matcher(read.toString()).find());
+                && results(history).stream().map(Object::toString).anyMatch(READ_STEPS.asPredicate())
+                && written(history).noneMatch(READ_STEPS.asPredicate());
         if (found && write.group(1) != null) {
             throw new IllegalArgumentException("the values are Jepsen's [key steps]; read them with --independent");
         }
         return found;
+    }
+
+    private static Stream<String> written(History history) {
+        return IntStream.range(0, history.size())
+                .filter(op ->
+                        history.f(op).equals(Operation.WRITE) || history.f(op).equals(Operation.CAS))
+                .mapToObj(op -> String.valueOf(history.values().get(history.argument(op))));
     }
 
     private static boolean startsWithLogStep(History history) {
