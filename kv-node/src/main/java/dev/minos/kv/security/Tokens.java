@@ -35,7 +35,8 @@ public final class Tokens implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Daemons.named("minos-tokens"));
     private volatile List<TokenFile.Line> lines;
     private volatile Runnable changed = () -> {};
-    private volatile @Nullable String nodeToken;
+    private volatile List<String> secrets;
+    private List<TokenFile.Line> clients;
     private String seen;
     private String before;
 
@@ -54,21 +55,21 @@ public final class Tokens implements AutoCloseable {
         this.nodeTokens = nodeTokens;
         this.seen = version();
         this.before = seen;
-        this.lines = load();
+        this.clients = TokenFile.read(file);
+        this.secrets = nodeTokens.get();
+        this.lines = accepted();
         timer.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
     }
 
-    private List<TokenFile.Line> load() {
-        List<TokenFile.Line> accepted = new ArrayList<>(TokenFile.read(file));
-        List<String> secrets = nodeTokens.get();
+    private List<TokenFile.Line> accepted() {
+        List<TokenFile.Line> accepted = new ArrayList<>(clients);
         secrets.forEach(secret -> accepted.add(new TokenFile.Line(hash(secret), Grant.NODE)));
-        nodeToken = secrets.isEmpty() ? null : secrets.get(0);
         return List.copyOf(accepted);
     }
 
     /** The first node token, which this node sends to the others; null if there is none. */
     public @Nullable String nodeToken() {
-        return nodeToken;
+        return secrets.stream().findFirst().orElse(null);
     }
 
     /** What a token allows, null when it is unknown. All lines are compared, each in constant time. */
@@ -97,17 +98,28 @@ public final class Tokens implements AutoCloseable {
             return;
         }
         seen = now;
-        try {
-            lines = load();
+        // Separately, so that a mistake in one file does not keep a revoked token of the other valid.
+        boolean hasClients = reload(() -> clients = TokenFile.read(file));
+        boolean hasSecrets = reload(() -> secrets = nodeTokens.get());
+        if (hasClients && hasSecrets) {
             log.atInfo()
                     .addKeyValue("file", file)
                     .addKeyValue("tokens", lines.size())
                     .log("tokens read again");
+        }
+    }
+
+    private boolean reload(Runnable read) {
+        try {
+            read.run();
+            lines = accepted();
             changed.run();
+            return true;
         } catch (RuntimeException e) {
             log.atError()
                     .addKeyValue("reason", e.getMessage())
                     .log("could not reload the tokens; keeping the previous ones");
+            return false;
         }
     }
 
