@@ -89,6 +89,36 @@ final class RollingUpgradeIT {
         }
     }
 
+    @Test
+    @TakesLong
+    void aMoveDuringTheUpgradeIsRecordedOnceTheLeaderIsUpgraded() throws Exception {
+        String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
+        try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
+            cluster.ids().forEach(id -> cluster.node(id).runBuild(previous));
+            cluster.launchAlone("n1");
+            cluster.join("n2", "n1");
+            cluster.join("n3", "n1");
+            List.of("n2", "n3").forEach(cluster::awaitJoined);
+
+            cluster.node("n3").http = "127.0.0.1:" + FreePorts.next();
+            for (String id : List.of("n3", "n2", "n1")) {
+                cluster.stop(id);
+                cluster.node(id).runEmbedded();
+                if (id.equals("n1")) {
+                    cluster.launchAlone(id);
+                } else {
+                    cluster.join(id, "n1");
+                }
+                cluster.awaitReady(id);
+            }
+            for (String id : cluster.ids()) {
+                cluster.awaitHealthy(id);
+                cluster.await(
+                        id + " to know the address", () -> cluster.status(id).contains(cluster.node("n3").http));
+            }
+        }
+    }
+
     private static String format(TestCluster cluster, String id) {
         return cluster.status(id).replaceAll("(?s).*\"format\":(\\d+).*", "$1");
     }

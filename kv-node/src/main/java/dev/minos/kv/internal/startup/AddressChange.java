@@ -33,6 +33,8 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
     private static final int MOST_REFUSALS = 5;
     /** Marks an unfinished change, which has to be undone if the node returns to its old addresses. */
     private static final String MOVING = " moving";
+    /** Builds of older formats cannot change a member's addresses. */
+    private static final int MOVES_FORMAT = 4;
 
     /** Call it before Raft starts: two processes with one member's data could vote twice. */
     public void refuseCopy(ClusterIdentity identity) throws KvNode.StartException {
@@ -47,9 +49,11 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
 
     public void detect(RaftNode raft) throws IOException {
         String old = data.addresses();
-        if (old == null && raft.isAlone()) {
-            RaftPeer known = raft.groups().get(0).division().getPeer();
-            old = known.getAddress() + "/" + known.getDataStreamAddress();
+        // Older builds kept no record. But a node without --peers gave its own addresses, so they are not a proxy's.
+        boolean isSelfAnnounced =
+                config.peers().size() <= 1 && (data.isJoined() || data.isFoundedBy(List.of(raft.id())));
+        if (old == null && (raft.isAlone() || (isSelfAnnounced && raft.isMember()))) {
+            old = configured(raft);
         }
         if (old != null && !old.equals(current()) && raft.isMember()) {
             raft.addresses().beginMove();
@@ -64,7 +68,7 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
         long sinceNanos = System.nanoTime();
         int refusals = 0;
         while (raft.addresses().isMoving() && raft.isMember()) {
-            String reason = "no leader responds; list every member's current addresses in --peers on all nodes";
+            String reason = "no leader has recorded it; list every member's current addresses in --peers on all nodes";
             try {
                 if (isAccepted(raft)) {
                     data.recordAddresses(current());
@@ -76,7 +80,8 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
             }
             if (refusals == MOST_REFUSALS || System.nanoTime() - sinceNanos > PATIENCE.toNanos()) {
                 String message = "this node cannot move to " + current() + ": " + reason + "; or start it at "
-                        + String.valueOf(data.addresses()).replace(MOVING, "") + " again";
+                        + String.valueOf(data.addresses()).replace(MOVING, "") + " again"
+                        + (data.usedFormat() < MOVES_FORMAT ? ", and upgrade every member before the move" : "");
                 // With --peers, the other members may be moving too, and be started later.
                 if (refusals == MOST_REFUSALS || config.peers().size() <= 1) {
                     throw Joining.refused(message);
@@ -112,10 +117,16 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
         for (String address : Stream.concat(members, config.join().stream().map(Peer::hostAndPort))
                 .toList()) {
             if (!raft.isAlone() && isAcceptedAt(address, self)) {
-                return true;
+                // An older leader accepts a new HTTP address, and ignores it.
+                return data.usedFormat() >= MOVES_FORMAT || configured(raft).equals(text(self));
             }
         }
         return false;
+    }
+
+    private static String configured(RaftNode raft) {
+        RaftPeer known = raft.groups().get(0).division().getPeer();
+        return known.getAddress() + "/" + known.getDataStreamAddress();
     }
 
     private boolean isAcceptedAt(String address, Peer self) throws InterruptedException {
@@ -145,7 +156,10 @@ public record AddressChange(NodeConfig config, DataDirectory data, PeerHttp peer
     }
 
     private String current() {
-        return Peer.hostAndPort(config.self().raft()) + "/"
-                + Peer.hostAndPort(Objects.requireNonNull(config.self().http()));
+        return text(config.self());
+    }
+
+    private static String text(Peer peer) {
+        return Peer.hostAndPort(peer.raft()) + "/" + Peer.hostAndPort(Objects.requireNonNull(peer.http()));
     }
 }

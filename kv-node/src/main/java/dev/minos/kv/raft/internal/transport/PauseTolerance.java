@@ -36,7 +36,10 @@ final class PauseTolerance {
         return false;
     }
 
-    /** A new leader's first requests wait for connections and TLS handshakes, so they get four timeouts instead of one. Entries and heartbeats have a connection each. */
+    /**
+     * A new leader's first requests wait for connections and TLS handshakes, so they get four timeouts instead of one.
+     * Entries and heartbeats have a connection each.
+     */
     private boolean isConnecting(LogAppender appender) {
         var timeouts = appender.getServer().properties();
         long ageMillis = (System.nanoTime() - createdNanos) / 1_000_000;
