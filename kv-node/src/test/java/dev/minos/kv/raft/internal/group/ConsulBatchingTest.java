@@ -1,18 +1,21 @@
 package dev.minos.kv.raft.internal.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.kv.store.Command;
+import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import dev.minos.kv.store.internal.consul.Answer;
+import dev.minos.kv.store.internal.consul.LockSession;
 import dev.minos.kv.store.internal.consul.Operation;
 import dev.minos.kv.store.internal.consul.Operation.Verb;
 import dev.minos.kv.store.internal.consul.Request;
@@ -20,13 +23,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes of Consul's API that arrive while an entry is under way, applied to a real store. */
 final class ConsulBatchingTest {
@@ -96,13 +103,62 @@ final class ConsulBatchingTest {
         assertNotNull(store.get("small".getBytes(UTF_8)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 5", "4, 2"})
+    void renewalsShareAnEntryFromFormat4AndEachExtendsItsOwnSession(int format, int expectedEntries) {
+        LockSession a = createSession();
+        LockSession b = createSession();
+        LockSession idle = createSession();
+        LockSession ended = createSession();
+        propose(new Command.Consul(new Request.Destroy(ended.id(), 0)));
+        applyAll();
+        long before = entries;
+
+        var renewals = List.of(
+                renew(a, 100, format),
+                renew(b, 400, format),
+                renew(ended, 500, format),
+                renew(a, 300, format),
+                renew(b, 200, format));
+        applyAll();
+
+        assertEquals(expectedEntries, entries - before);
+        assertEquals(
+                Arrays.asList(a, b, null, a, b),
+                renewals.stream().map(each -> answer(each).session()).toList());
+        assertEndsNext(idle, 1000);
+        assertEndsNext(a, 1300);
+        assertEndsNext(b, 1400);
+    }
+
+    private void assertEndsNext(LockSession session, long millis) {
+        assertEquals(millis, store.nextExpiryMillis());
+        assertNotNull(store.lease(LockSession.lease(session.id())));
+        propose(new Command.Expire(millis));
+        applyAll();
+        assertNull(store.lease(LockSession.lease(session.id())));
+    }
+
+    /** It lasts for 1,000 ms. */
+    private LockSession createSession() {
+        LockSession.Terms terms = new LockSession.Terms("", "n1", 0, false, "", true, "");
+        var created = propose(new Command.Consul(new Request.Create(7, terms, 1000, 0)));
+        applyAll();
+        return Objects.requireNonNull(answer(created).session());
+    }
+
+    private CompletableFuture<Result> renew(LockSession session, long nowMillis, int format) {
+        return batcher.add(new Command.Consul(new Request.Renew(session.id(), nowMillis)), format);
+    }
+
     private CompletableFuture<Result> write(Verb verb, String key, int bytes) {
         Operation operation = new Operation(verb, key.getBytes(UTF_8), new byte[bytes], 0, 0, "");
         return batcher.add(new Command.Consul(new Request.Transact(List.of(operation), 0)), 4);
     }
 
     private CompletableFuture<Result> propose(Command command) {
-        return CompletableFuture.supplyAsync(() -> store.apply(new Position(1, ++entries), command), log::add);
+        Command logged = assertDoesNotThrow(() -> CommandCodec.decode(CommandCodec.encode(command)));
+        return CompletableFuture.supplyAsync(() -> store.apply(new Position(1, ++entries), logged), log::add);
     }
 
     private void applyAll() {
