@@ -36,8 +36,7 @@ record Load(BenchCluster cluster, Duration warmUp, Duration measured) {
     Figures run(String protocol, Operation operation, int clients, Connector connector)
             throws IOException, InterruptedException {
         String leader = cluster.awaitLeader();
-        long begin = System.nanoTime() + warmUp.toNanos();
-        long end = begin + measured.toNanos();
+        List<Session> sessions = new ArrayList<>();
         List<Client> all = new ArrayList<>();
         try {
             for (int i = 0; i < clients; i++) {
@@ -45,15 +44,21 @@ record Load(BenchCluster cluster, Duration warmUp, Duration measured) {
                 String node = operation == Operation.LOCAL_READ
                         ? cluster.nodes().get(i % cluster.nodes().size())
                         : leader;
-                all.add(new Client(connector.to(node), new SplittableRandom(i), begin, end));
+                sessions.add(connector.to(node));
+            }
+            // The clock starts only now: connecting can outlast the warm-up, as when each client is granted a lease.
+            long begin = System.nanoTime() + warmUp.toNanos();
+            long end = begin + measured.toNanos();
+            for (int i = 0; i < clients; i++) {
+                all.add(new Client(sessions.get(i), new SplittableRandom(i), begin, end));
             }
             all.forEach(Thread::start);
             for (Client client : all) {
                 client.join(TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()) + 60_000);
             }
         } finally {
-            for (Client client : all) {
-                client.session.close();
+            for (Session session : sessions) {
+                session.close();
             }
         }
         return figures(new Cell(cluster.name(), protocol, operation, clients), all);
