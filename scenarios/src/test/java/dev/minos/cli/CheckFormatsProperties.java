@@ -3,6 +3,7 @@ package dev.minos.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.Histories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -145,12 +146,28 @@ class CheckFormatsProperties {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0.0", "00000", "200", "NO_ERROR", "no error", "undefined", "\\N", "<nil>", "[]"})
+    @ValueSource(
+            strings = {"", "0.0", "00000", "200", "204", "NO_ERROR", "no error", "undefined", "\\N", "<nil>", "[]"})
     void aWriteIsIndeterminateOnlyIfSomeColumnHasAnError(String none) throws IOException {
         String rows = "op,value,start,end,error,error_code\nput,1,0,1,,\nput,2,2,3,%s,%s\nget,1,4,5,,\n";
         assertEquals('1', check(rows.formatted(none, none)).charAt(0));
         assertEquals("0", check(rows.formatted(none, "14")));
         assertEquals("0", check(rows.formatted("timeout", none)));
+    }
+
+    @Test
+    void anEmptyErrorDoesNotEraseAnErr(@TempDir Path directory) throws IOException {
+        String events = """
+                {"process":0,"type":"invoke","f":"read"}
+                {"process":0,"type":"info","f":"read","err":"timeout","error":null}
+                """;
+        String edn = events.replaceAll("\"(\\w+)\":", ":$1 ")
+                .replaceAll("\"(\\w+)\"", ":$1")
+                .replace("null", "nil");
+        for (String text : List.of(events, edn)) {
+            Path file = Files.writeString(directory.resolve("history"), text);
+            assertEquals("timeout", Histories.read(file).error(0), text);
+        }
     }
 
     @Test

@@ -116,7 +116,7 @@ final class JepsenEvents {
                 case "f" -> f = content;
                 case "value" -> value = content;
                 case "key" -> key = content;
-                case "error" -> error = content;
+                case "error" -> error = content == null ? error : content;
                 case "err" -> error = error == null ? content : error;
                 case "node" -> node = scalar(content);
                 case "mode" -> mode = scalar(content);

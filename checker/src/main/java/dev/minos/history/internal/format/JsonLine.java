@@ -143,7 +143,7 @@ final class JsonLine {
         }
         while (true) {
             int field = fieldName();
-            if (field < 0 || !take(':') || !scanValue(field)) {
+            if (field < 0 || (field == ERROR && kinds[ERROR] > NULL) || !take(':') || !scanValue(field)) {
                 return false;
             }
             if (at < end && buffer[at] == ',') {
@@ -313,7 +313,8 @@ final class JsonLine {
                         kinds[ERROR] <= NULL && parser.currentName().equals("err") ? "error" : parser.currentName();
                 boolean seeks = parser.nextToken() == JsonToken.VALUE_TRUE && name.equals(JepsenEvents.SEEK);
                 int field = seeks ? FINAL : name.startsWith(JepsenEvents.FENCE) ? TOKEN : NAMES.indexOf(name);
-                if (field < 0) {
+                if (field < 0
+                        || (field == ERROR && parser.currentToken() == JsonToken.VALUE_NULL && kinds[ERROR] > NULL)) {
                     parser.skipChildren();
                 } else {
                     put(field, values.value());
