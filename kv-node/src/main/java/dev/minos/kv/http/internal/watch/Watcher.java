@@ -87,7 +87,7 @@ final class Watcher {
         synchronized (this) {
             busy = true;
         }
-        tellPlace();
+        tellPlace(this::goOn);
     }
 
     /** There may be something new. */
@@ -117,7 +117,12 @@ final class Watcher {
                 }
                 if (System.nanoTime() - toldNanos > MARK_NANOS) {
                     if (!told.equals(cursor)) {
-                        tellPlace();
+                        // Every group is awaited, so only a wake-up meanwhile needs another task.
+                        tellPlace(() -> {
+                            if (!isIdle()) {
+                                goOn();
+                            }
+                        });
                         return;
                     }
                     toldNanos = System.nanoTime();
@@ -274,10 +279,10 @@ final class Watcher {
     }
 
     /** An id without an event: what lies before it need not be looked through again, and cannot be forgotten. */
-    private void tellPlace() {
+    private void tellPlace(Runnable then) {
         told = cursor;
         toldNanos = System.nanoTime();
-        stream.send(EventStream.position(cursor.toString()), Share.NONE, this::goOn);
+        stream.send(EventStream.position(cursor.toString()), Share.NONE, then);
     }
 
     private void sendForgotten() {
