@@ -279,6 +279,10 @@ public final class KvNode implements AutoCloseable {
                 config.writeTimeout());
     }
 
+    RaftNode raft() {
+        return raft;
+    }
+
     private static RaftSettings settings(NodeConfig config, DataDirectory data, @Nullable Interference interference) {
         return new RaftSettings(
                 data.raft(),

@@ -3,6 +3,7 @@ package dev.minos.kv;
 import dev.minos.kv.fixture.NodeRun;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.raft.Ending;
+import dev.minos.kv.raft.KvGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,6 +31,7 @@ public final class EmbeddedNode implements NodeRun {
 
     private final StringWriter errors = new StringWriter();
     private final CompletableFuture<ExitCode> ending = new CompletableFuture<>();
+    private final CompletableFuture<KvNode> started = new CompletableFuture<>();
     private final Thread main;
     private boolean isStarting = true;
     private volatile int exitCode = ExitCode.BROKEN.number();
@@ -61,6 +63,7 @@ public final class EmbeddedNode implements NodeRun {
 
     private ExitCode serve(NodeMain options) throws KvNode.StartException, IOException, InterruptedException {
         try (KvNode node = KvNode.start(options.config(), options.bound(), new Ended())) {
+            started.complete(node);
             try {
                 node.join();
             } finally {
@@ -68,6 +71,10 @@ public final class EmbeddedNode implements NodeRun {
             }
             return ending.join();
         }
+    }
+
+    KvGroup firstGroup() {
+        return started.join().raft().groups().get(0);
     }
 
     /** An interrupt only ends the wait for other nodes. It must not cut the shutdown short. */

@@ -5,6 +5,7 @@ import dev.minos.kv.internal.cluster.NodeProbe;
 import dev.minos.kv.internal.cluster.StampingRpc;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
+import dev.minos.kv.raft.internal.transport.BacklogCheck;
 import dev.minos.kv.raft.internal.transport.BeforeSnapshots;
 import dev.minos.kv.raft.internal.transport.FlushBeforeAck;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
@@ -50,6 +51,7 @@ public final class ObservedGrpc implements RpcType {
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
                     .intercept(new Strain.Marking(observers))
                     .intercept(new FlushBeforeAck(observers::log))
+                    .intercept(new BacklogCheck(observers))
                     .intercept(observers.abstention())
                     .intercept(new RecipientCheck(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))

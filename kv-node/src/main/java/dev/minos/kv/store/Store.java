@@ -5,6 +5,7 @@ import static dev.minos.kv.store.internal.Spaces.APPLIED;
 import dev.minos.kv.store.internal.Commands;
 import dev.minos.kv.store.internal.Costs;
 import dev.minos.kv.store.internal.EventLog;
+import dev.minos.kv.store.internal.Garbage;
 import dev.minos.kv.store.internal.Heads;
 import dev.minos.kv.store.internal.Keys;
 import dev.minos.kv.store.internal.Leases;
@@ -68,6 +69,7 @@ public final class Store implements AutoCloseable {
     private final Commands commands;
     private final Heads heads;
     private final Costs costs;
+    private final Garbage garbage;
     /** Held while an entry is applied. */
     private final Lock applying = new ReentrantLock(true);
 
@@ -94,6 +96,7 @@ public final class Store implements AutoCloseable {
         this.keys = new Keys(db, this::get, events, leases, quota);
         this.locks = new Locks(db, keys, leases, quota);
         this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts, locks);
+        this.garbage = new Garbage(db);
     }
 
     /** Opens the store in a directory, which is created if it is missing. */
@@ -348,6 +351,10 @@ public final class Store implements AutoCloseable {
             applied = position;
             keys.written();
             locks.written();
+            if (quota.limit() > 0) {
+                garbage.written(
+                        batch.getDataSize(), Math.max(quota.limit(), quota.used()) + events.bytes() + receipts.bytes());
+            }
             return result;
         } catch (RocksDBException e) {
             throw new StoreException("applying " + position + " failed", e);
@@ -376,6 +383,7 @@ public final class Store implements AutoCloseable {
 
     @Override
     public void close() {
+        garbage.close();
         db.close();
         withoutLog.close();
         options.close();

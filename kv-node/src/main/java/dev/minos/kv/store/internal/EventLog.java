@@ -63,6 +63,10 @@ public final class EventLog {
         return forgottenUpTo;
     }
 
+    public long bytes() {
+        return bytes;
+    }
+
     void append(Event event, WriteBatch batch) throws RocksDBException {
         append(event, encode(event), batch);
     }

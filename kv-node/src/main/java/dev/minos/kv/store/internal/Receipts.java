@@ -48,6 +48,10 @@ public final class Receipts {
         }
     }
 
+    public long bytes() {
+        return bytes;
+    }
+
     void keepResults(byte[] key, List<OperationResult> results, WriteBatch batch) throws RocksDBException {
         ByteArrayOutputStream record = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(record)) {

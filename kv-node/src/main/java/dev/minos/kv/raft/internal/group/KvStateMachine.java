@@ -5,6 +5,7 @@ import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.raft.internal.read.AppliedIndex;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.storage.AppliedMark;
+import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.Checkpoints;
 import dev.minos.kv.raft.internal.storage.LiveStore;
 import dev.minos.kv.raft.internal.storage.OvertakenEntries;
@@ -72,12 +73,14 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private final Checkpoints checkpoints;
     private final OvertakenEntries overtaken;
     private final ReadIndex reads;
+    private final Backlog backlog;
     private final Consumer<String> fatal;
     private @Nullable Path liveDirectory;
     private @Nullable AppliedMark mark;
     private volatile long restUntilNanos = System.nanoTime();
     private volatile @Nullable IOException snapshotFailure;
     private volatile boolean isDismissed;
+    private volatile boolean hasQuota;
 
     /**
      * @param transport what it knows of the same group
@@ -91,6 +94,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
                 new Checkpoints(snapshots, store, transport.transfers(), settings.snapshotEvery(), settings.groups());
         this.overtaken = transport.overtaken();
         this.reads = transport.reads();
+        this.backlog = transport.backlog();
         this.fatal = fatal;
     }
 
@@ -170,6 +174,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     /** Noted before anybody is told that it is applied, and so before it is acknowledged. */
     private void advance(Position position) {
         Objects.requireNonNull(mark, "initialised before use").advance(position);
+        hasQuota = store.current().quotaBytes() > 0;
         applied.advance(position.index());
     }
 
@@ -190,6 +195,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
      */
     @Override
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        if (hasQuota) {
+            backlog.appended(entry.getIndex(), entry.getSerializedSize());
+        }
         boolean held = entry.getStateMachineLogEntry().getLogData().size() <= HELD_BYTES;
         return TransactionContext.newBuilder()
                 .setStateMachine(this)
@@ -275,9 +283,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
 
     private void shortenLog(Position position) {
         try {
-            if (checkpoints.takeUnlessSending(position)) {
-                checkpoints.shorten(raftLog());
-            }
+            checkpoints.shorten(position, raftLog());
         } catch (IOException e) {
             log.warn("snapshot failed, so the log is not compacted", e);
         }

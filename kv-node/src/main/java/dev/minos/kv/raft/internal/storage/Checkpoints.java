@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Checkpoints {
     static final long MOST_BYTES = 64L << 20;
-    private static final long TRANSFER_BYTES = 512L << 20;
+    private static final long LEAST_BYTES = 16L << 20;
+    private static final int TRANSFER_INTERVALS = 8;
 
     private static final Logger log = LoggerFactory.getLogger(Checkpoints.class);
     private static final long LEAST_ENTRIES = 100;
@@ -69,7 +70,12 @@ public final class Checkpoints {
     /** Counts an entry that has been applied. */
     public boolean isDue(long index, int size) {
         bytes += size;
-        return index - countedFrom >= mostEntries || bytes >= MOST_BYTES;
+        return index - countedFrom >= mostEntries || bytes >= intervalBytes();
+    }
+
+    private long intervalBytes() {
+        long quota = store.current().quotaBytes();
+        return quota == 0 ? MOST_BYTES : Math.max(LEAST_BYTES, Math.min(quota, MOST_BYTES));
     }
 
     /**
@@ -77,28 +83,37 @@ public final class Checkpoints {
      * @return false when the snapshots must be left as they are for now
      */
     public boolean takeUnlessSending(Position position) throws IOException {
+        if (awaitsTransfer(position)) {
+            return false;
+        }
+        takeIfNewer(position);
+        return true;
+    }
+
+    private boolean awaitsTransfer(Position position) {
         if (transfers.areUnderWay(position.index() - NEAR_ENTRIES)) {
             if (!isFull(position.index())) {
-                return false;
+                return true;
             }
             log.warn("the log outgrew its share of heap or disk during a snapshot transfer; restarting the transfer");
         }
+        return false;
+    }
+
+    private void takeIfNewer(Position position) throws IOException {
         if (snapshots.position().index() < position.index()) {
             take(position);
         }
-        return true;
     }
 
     /** Whether the log may not wait for a transfer any longer. A larger snapshot takes longer, so it gets more room. */
     boolean isFull(long index) {
-        return index - countedFrom > mostKept
-                || (bytes > TRANSFER_BYTES && bytes > TRANSFER_BYTES + snapshots.latestBytes());
+        long excess = bytes - TRANSFER_INTERVALS * intervalBytes();
+        return index - countedFrom > mostKept || (excess > 0 && excess > snapshots.latestBytes());
     }
 
     /** Takes one of everything that has been applied, whatever else is under way. */
     public void take(Position position) throws IOException {
-        // Should it fail, the next is due as late as if it had not.
-        startFrom(position.index());
         snapshots.take(position, directory -> store.current().checkpoint(position, directory));
         log.atInfo().addKeyValue("index", position.index()).log("snapshot taken");
     }
@@ -108,9 +123,15 @@ public final class Checkpoints {
         return snapshots.olderIndex();
     }
 
-    /** Lets go of the log that is not needed any more. */
-    public void shorten(RaftLog log) throws IOException {
-        purge(log, dispensable(), mostEntries);
+    /** Takes the snapshot that is due, and purges the log. Manual snapshots may purge nothing, so they do not put this off. */
+    public void shorten(Position position, RaftLog log) throws IOException {
+        if (!awaitsTransfer(position)) {
+            long entries = Math.min(position.index() - countedFrom, mostEntries);
+            // Should it fail, the next is due as late as if it had not.
+            startFrom(position.index());
+            takeIfNewer(position);
+            purge(log, dispensable(), entries);
+        }
     }
 
     /**

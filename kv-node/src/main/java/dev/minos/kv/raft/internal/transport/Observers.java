@@ -3,6 +3,7 @@ package dev.minos.kv.raft.internal.transport;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.FormatGate;
 import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.Transfers;
 import java.io.IOException;
@@ -81,6 +82,7 @@ public final class Observers {
             Lock turn,
             Appenders joining,
             Strain strain,
+            Backlog backlog,
             AtomicLong silentTerm) {
         Group() {
             this(
@@ -90,6 +92,7 @@ public final class Observers {
                     new ReentrantLock(),
                     new Appenders(),
                     new Strain(),
+                    new Backlog(),
                     new AtomicLong(-1));
         }
     }
@@ -122,6 +125,16 @@ public final class Observers {
         try {
             LifeCycle.State state = division(id).getStateMachine().getLifeCycleState();
             return state == LifeCycle.State.PAUSED || state == LifeCycle.State.STARTING;
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    /** False if this server does not take part in the group. */
+    boolean isBacklogFull(RaftGroupId id) {
+        try {
+            long committed = log(id).getLastCommittedIndex();
+            return of(id).backlog().isFull(division(id).getInfo().getLastAppliedIndex(), committed);
         } catch (IllegalStateException e) {
             return false;
         }

@@ -1,0 +1,42 @@
+package dev.minos.kv.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.MutableColumnFamilyOptions;
+
+final class GarbageTest {
+    /** The manual's size of one copy, for a state of up to 32 MiB. */
+    private static final long BOUND = 80 << 20;
+
+    @ParameterizedTest
+    @ValueSource(ints = {20_000, 1_000_000})
+    void aQuotaBoundsTheTablesEvenIfRocksDbNeverCompacts(int valueBytes, @TempDir Path directory) throws Exception {
+        try (StoreMemory memory = StoreMemory.of(StoreMemory.DEFAULT_BYTES);
+                Store store = Store.open(directory, new StoreLimits(10, 64 << 20, 1), memory)) {
+            store.db()
+                    .setOptions(MutableColumnFamilyOptions.builder()
+                            .setDisableAutoCompactions(true)
+                            .build());
+            store.apply(new Position(1, 0), new Command.SetQuota(16 << 20));
+            Random random = new Random(1);
+            byte[] value = new byte[valueBytes];
+            for (int i = 1; i < BOUND / valueBytes; i++) {
+                random.nextBytes(value);
+                byte[] key = ("k" + i % (15_000_000 / valueBytes)).getBytes(UTF_8);
+                store.apply(new Position(1, i), new Command.Write(List.of(Change.put(key, value)), List.of(), null));
+                assertArrayEquals(value, Objects.requireNonNull(store.get(key)).value());
+                long tables = store.db().getLongProperty("rocksdb.live-sst-files-size");
+                assertTrue(tables <= BOUND, tables + " bytes after write " + i);
+            }
+        }
+    }
+}
