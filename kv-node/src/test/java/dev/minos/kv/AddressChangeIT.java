@@ -3,10 +3,12 @@ package dev.minos.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.DataFiles;
 import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +73,65 @@ final class AddressChangeIT {
             assertTrue(cluster.output("n3").contains("start it at " + cluster.node("n3").raft), cluster.output("n3"));
             cluster.launch("n3");
             assertAllServe(cluster);
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aCopyOfARunningMemberIsRefused() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory.resolve("original"), 3);
+                TestCluster copy = TestCluster.prepare(directory.resolve("copy"), 1)) {
+            cluster.await("an identity", () -> !cluster.clusterId("n1").isEmpty());
+            cluster.stop("n1");
+            DataFiles.copy(cluster.data("n1"), copy.data("n1"));
+            cluster.launch("n1");
+            assertAllServe(cluster);
+            copy.launchAmong("n1", copy.node("n1"), cluster.node("n2"), cluster.node("n3"));
+            assertEquals(69, copy.awaitExit("n1"));
+            assertTrue(copy.output("n1").contains("n1 still runs at " + cluster.node("n1").raft), copy.output("n1"));
+            assertAllServe(cluster);
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aMoveWithoutALeaderIsRefusedAndTheRemedyWorks() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.join("n2", "n1");
+            cluster.awaitJoined("n2");
+            assertAllServe(cluster);
+            cluster.stop(cluster.ids());
+            cluster.node("n1").move();
+            cluster.launchAlone("n1");
+            cluster.await("n1 to give up", Duration.ofMinutes(2), () -> !cluster.alive("n1"));
+            assertEquals(69, cluster.awaitExit("n1"));
+            assertTrue(cluster.output("n1").contains("current addresses in --peers"), cluster.output("n1"));
+            assertAllServe(cluster.start());
+        }
+    }
+
+    /** The wait is shorter than the 30 s for which the JVM would cache the address of the move before. */
+    @Test
+    @TakesLong
+    void aNameCanGetANewIpAddress() throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 n3.test\n");
+        try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
+            cluster.ids().forEach(id -> cluster.node(id).runWithHosts(hosts));
+            cluster.node("n3").raft = "n3.test:" + FreePorts.next();
+            assertAllServe(cluster.start());
+            for (String ip : List.of("127.0.0.3", "127.0.0.4")) {
+                cluster.stop("n3");
+                Files.writeString(hosts, ip + " n3.test\n");
+                cluster.put("ip", ip);
+                cluster.launch("n3");
+                cluster.await(
+                        "n3 to be healthy",
+                        Duration.ofSeconds(20),
+                        () -> cluster.get("n3", "/health").statusCode() == 200);
+                assertEquals(
+                        "{\"ip\":\"" + ip + "\"}",
+                        cluster.get("n3", "/key/ip?level=stale").body());
+            }
         }
     }
 
