@@ -52,7 +52,8 @@ public final class Watch implements AutoCloseable {
 
     Watch(AsyncKvClient client, Bytes prefix, @Nullable String cursor, ListedPages listed) {
         this.listed = listed;
-        this.cluster = listed.cluster();
+        String[] parts = cursor == null ? new String[0] : cursor.split("@", 2);
+        this.cluster = parts.length == 2 ? parts[1] : listed.cluster();
         this.client = client;
         this.prefix = prefix;
         this.received = cursor;
@@ -143,7 +144,7 @@ public final class Watch implements AutoCloseable {
                 return;
             }
             stream = next;
-            cursor = received;
+            cursor = received == null ? null : received.split("@", 2)[0];
         }
         CompletableFuture<HttpResponse<byte[]>> response =
                 client.http().sendAsync(client.watchRequest(origin, prefix, cursor), next::body);
@@ -307,7 +308,12 @@ public final class Watch implements AutoCloseable {
             lines++;
             EventParser.Dispatch complete = parser.accept(line);
             if (complete != null && failure == null) {
-                dispatch(complete.lastEventId(), complete.type(), complete.data());
+                // A cursor is ID@CLUSTER, so that a watch that resumes at it notices a different cluster.
+                String id = complete.lastEventId();
+                dispatch(
+                        id == null || cluster.equals(UNKNOWN) ? id : id + "@" + cluster,
+                        complete.type(),
+                        complete.data());
             }
         }
 

@@ -73,12 +73,27 @@ final class ListAndWatchIT {
             try (Watch watch = kv.watch("")) {
                 cluster.stop("n1");
                 cluster.start().put("a", "1");
-                assertEquals("a", watch.next(PATIENCE).orElseThrow().key().text());
+                Event first = watch.next(PATIENCE).orElseThrow();
+                assertEquals("a", first.key().text());
+                cluster.put("a", "2");
+                for (String cursor : List.of(first.cursor(), first.version() + ".0")) {
+                    try (Watch resumed = kv.watch(Bytes.EMPTY, cursor)) {
+                        assertEquals(
+                                Bytes.of("2"),
+                                resumed.next(PATIENCE).orElseThrow().value());
+                    }
+                }
+                assertEquals(Bytes.of("2"), watch.next(PATIENCE).orElseThrow().value());
                 cluster.stop("n1");
                 DataFiles.delete(cluster.data("n1"));
                 cluster.start().put("b", "1");
                 Exception e = assertThrows(WatchCompactedException.class, () -> watch.next(PATIENCE));
                 assertTrue(String.valueOf(e.getMessage()).contains("a different cluster"), e.getMessage());
+                for (String cursor : List.of(first.cursor(), String.valueOf(watch.cursor()))) {
+                    try (Watch resumed = kv.watch(Bytes.EMPTY, cursor)) {
+                        assertThrows(WatchCompactedException.class, () -> resumed.next(PATIENCE));
+                    }
+                }
             }
         }
     }
