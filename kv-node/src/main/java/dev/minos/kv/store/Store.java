@@ -343,21 +343,29 @@ public final class Store implements AutoCloseable {
         if (position.index() <= applied.index()) {
             throw new IllegalArgumentException(position + " is already applied, the store is at " + applied);
         }
-        applying.lock();
         try (WriteBatch batch = new WriteBatch()) {
-            Result result = commands.apply(position.index(), command, batch);
-            batch.put(APPLIED, encode(position, quota.counted()));
-            db.write(withoutLog, batch);
-            applied = position;
-            keys.written();
-            locks.written();
+            Result result = write(position, command, batch);
             if (quota.limit() > 0) {
+                // This can wait for a compaction, so it must not hold the lock, which some reads need.
                 garbage.written(
                         batch.getDataSize(), Math.max(quota.limit(), quota.used()) + events.bytes() + receipts.bytes());
             }
             return result;
         } catch (RocksDBException e) {
             throw new StoreException("applying " + position + " failed", e);
+        }
+    }
+
+    private Result write(Position position, Command command, WriteBatch batch) throws RocksDBException {
+        applying.lock();
+        try {
+            Result result = commands.apply(position.index(), command, batch);
+            batch.put(APPLIED, encode(position, quota.counted()));
+            db.write(withoutLog, batch);
+            applied = position;
+            keys.written();
+            locks.written();
+            return result;
         } finally {
             applying.unlock();
         }
