@@ -262,7 +262,7 @@ public final class KvClient implements AutoCloseable {
     /**
      * The changes of keys with a prefix.
      *
-     * @param cursor where to resume, from an {@link Event} or {@link Watch#cursor}; null to start now
+     * @param cursor where to resume, from {@link Watch#bookmark}, {@link Watch#cursor} or an {@link Event}; null to start now
      */
     public Watch watch(Bytes prefix, @Nullable String cursor) {
         Watch watch = new Watch(async, prefix, cursor, new ListedPages());

@@ -56,8 +56,8 @@ public final class Watch implements AutoCloseable {
         this.cluster = parts.length == 2 ? parts[1] : listed.cluster();
         this.client = client;
         this.prefix = prefix;
-        this.received = cursor;
-        this.taken = cursor;
+        this.received = parts.length == 2 ? parts[0] : cursor;
+        this.taken = received;
     }
 
     /** Returns when a node has confirmed the start of the watch; every later change is delivered. */
@@ -125,6 +125,17 @@ public final class Watch implements AutoCloseable {
         }
     }
 
+    /**
+     * The {@link #cursor} together with its cluster, if the nodes name one. A watch that resumes at a bookmark fails in a
+     * different cluster, where a cursor could silently skip changes. Pass it to {@link KvClient#watch(Bytes, String)}.
+     */
+    public @Nullable String bookmark() {
+        synchronized (lock) {
+            String cursor = cursor();
+            return cursor == null || cluster.equals(UNKNOWN) ? cursor : cursor + "@" + cluster;
+        }
+    }
+
     @Override
     public void close() {
         synchronized (lock) {
@@ -144,7 +155,7 @@ public final class Watch implements AutoCloseable {
                 return;
             }
             stream = next;
-            cursor = received == null ? null : received.split("@", 2)[0];
+            cursor = received;
         }
         CompletableFuture<HttpResponse<byte[]>> response =
                 client.http().sendAsync(client.watchRequest(origin, prefix, cursor), next::body);
@@ -308,12 +319,7 @@ public final class Watch implements AutoCloseable {
             lines++;
             EventParser.Dispatch complete = parser.accept(line);
             if (complete != null && failure == null) {
-                // A cursor is ID@CLUSTER, so that a watch that resumes at it notices a different cluster.
-                String id = complete.lastEventId();
-                dispatch(
-                        id == null || cluster.equals(UNKNOWN) ? id : id + "@" + cluster,
-                        complete.type(),
-                        complete.data());
+                dispatch(complete.lastEventId(), complete.type(), complete.data());
             }
         }
 

@@ -24,7 +24,7 @@ public final class WatchCommand extends KvSubcommand {
     @Option(
             names = "--after",
             paramLabel = "CURSOR",
-            description = "Resume after this change: a 'cursor' printed by --json.")
+            description = "Resume after this change: a 'bookmark' or 'cursor' printed by --json.")
     private @Nullable String after;
 
     @Option(names = "--count", paramLabel = "N", description = "Exit after this number of changes.")
@@ -37,7 +37,7 @@ public final class WatchCommand extends KvSubcommand {
             for (long seen = 0; seen < count && !outputFailed(); ) {
                 Optional<Event> event = watch.next(Duration.ofSeconds(10));
                 if (event.isPresent()) {
-                    print(event.get());
+                    print(event.get(), watch.bookmark());
                     seen++;
                 }
             }
@@ -45,7 +45,7 @@ public final class WatchCommand extends KvSubcommand {
         return ExitCode.AS_EXPECTED;
     }
 
-    private void print(Event event) {
+    private void print(Event event, @Nullable String bookmark) {
         String kind = event.kind().name().toLowerCase(Locale.ROOT);
         if (json()) {
             ObjectNode object = object().put("event", kind);
@@ -53,7 +53,9 @@ public final class WatchCommand extends KvSubcommand {
             if (event.value() != null) {
                 put(object, "value", event.value());
             }
-            print(object.put("version", event.version()).put("cursor", event.cursor()));
+            print(object.put("version", event.version())
+                    .put("cursor", event.cursor())
+                    .put("bookmark", bookmark));
         } else {
             out().println(kind + "\t" + shown(event.key())
                     + (event.value() == null ? "" : "\t" + shown(event.value())));

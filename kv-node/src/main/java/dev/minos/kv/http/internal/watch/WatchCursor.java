@@ -25,8 +25,7 @@ public record WatchCursor(List<Event.Cursor> places) {
         if (text.equals("0")) {
             return new WatchCursor(Collections.nCopies(groups, Event.Cursor.endOf(0)));
         }
-        // The Java client appends @CLUSTER to its cursors, and checks that itself.
-        String[] parts = text.split("@", 2)[0].split(",", -1);
+        String[] parts = text.split(",", -1);
         if (parts.length != groups) {
             throw new BadRequestException("'" + text + "' is not an event id of this cluster: it has " + parts.length
                     + " of " + groups + " positions, one per group");

@@ -10,11 +10,6 @@ import org.junit.jupiter.api.Test;
 
 final class WatchCursorTest {
     @Test
-    void aCursorOfTheJavaClientIsAccepted() {
-        assertEquals(WatchCursor.parse("12.0,7", 2), WatchCursor.parse("12.0,7@cluster", 2));
-    }
-
-    @Test
     void anIdIsReadBackAsItWasSent() {
         for (String id : new String[] {"12", "12.0"}) {
             assertEquals(id, WatchCursor.parse(id, 1).toString());
