@@ -18,14 +18,15 @@ DATA = HOME / "evidence" / "data"
 RECORD = DATA / "build.json"
 
 # Arguments of `planted-bugs/hunt search`. A trial that an earlier line has run is not run again.
+# Those that decide the exit code come first.
 SEARCHES = (
-    "--parts benchmark --set-aside --seed 101 --replays 5",
+    "--parts planted --limit 180",
     "--parts alarms --limit 180 none paxos-none txn-none",
     "--parts alarms --limit 240 minos etcd",
+    "--parts benchmark --set-aside --seed 101 --replays 5",
     "--parts benchmark --set-aside --seed 102",
     "--parts benchmark --set-aside --seed 103",
     "--parts benchmark --seed 101 raft txn",
-    "--parts planted --limit 180",
 )
 
 

@@ -97,10 +97,7 @@ final class CoverageProperties {
     private static List<Ran> search(SimulatedStore store, Episodes episodes, Predicate<List<Ran>> isOver)
             throws IOException {
         ClusterUse use = new ClusterUse(true);
-        episodes.started(
-                use,
-                new UnbreakableCluster(List.of("n1"), "it is simulated"),
-                Duration.ofMillis(2 * store.restartMillis));
+        episodes.started(use, new UnbreakableCluster(List.of("n1"), "it is simulated"), store.start());
         Path directory = Files.createTempDirectory("minos-coverage");
         List<Ran> all = new ArrayList<>();
         try {
@@ -200,6 +197,41 @@ final class CoverageProperties {
         assertTrue(
                 millis(all, ran -> ran.episode().author() instanceof Lag) < 0.1 * millis(all, any -> true),
                 "no node receives a snapshot");
+    }
+
+    @Property(tries = 2)
+    void aHeavyStoreGetsNoMoreRequestsThanItBearsAndOneCrashPointAtATime(@ForAll long seed) throws IOException {
+        SimulatedStore store = SimulatedStore.HEAVY_RAFT;
+        List<Ran> all = minutes(3, store, seed);
+        for (Ran ran : all) {
+            // Each client's rate is rounded up.
+            long rate = ran.scenarios().stream()
+                    .flatMap(part -> part.workload().groups().stream())
+                    .mapToLong(group -> group.clients() * (group.rate() - 1L))
+                    .sum();
+            assertTrue(
+                    rate <= store.start().bearableRate()
+                            || ran.episode().drawn().draft().needsFullRate(),
+                    "rate " + rate);
+            Plan plan = ran.episode().fitted().plan();
+            assertTrue(
+                    ran.isSingle()
+                            || plan.steps().stream()
+                                            .flatMap(CoverageProperties::families)
+                                            .filter(CRASH_POINT::equals)
+                                            .count()
+                                    <= 1,
+                    plan.lines()::toString);
+        }
+        assertTrue(all.stream().anyMatch(ran -> ran.episode().author() instanceof Lag));
+    }
+
+    @Property(tries = 2)
+    void aNodeIsSoonAwayForLongerThanAClaimedStalenessBound(@ForAll long seed) throws IOException {
+        assertTrue(search(SimulatedStore.HEAVY_RAFT, seed, all -> all.size() == 6).stream()
+                .flatMap(ran -> ran.episode().fitted().plan().steps().stream())
+                .anyMatch(step -> step.fault().line().equals("isolate first-leader")
+                        && step.hold().compareTo(SimulatedStore.BOUND) > 0));
     }
 
     @Property(tries = 2)

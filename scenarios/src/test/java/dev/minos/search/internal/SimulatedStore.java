@@ -19,10 +19,13 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
@@ -47,6 +50,9 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
     SHARDS(200, new Promises(true, 0, Promises.DEFAULT.survives()), Capability.SHARDED),
     PRIMARY(1_000, new Promises(false, Promises.A_MINORITY, Promises.DEFAULT.survives()), Capability.LEADER);
 
+    /** What the default reads of the heavy store claim. */
+    static final Duration BOUND = Duration.ofSeconds(7);
+
     private static final long NANOS = 1_000_000;
     private static final String STEPS = """
             {"write log following fsync log": {"count": 900}, "fsync log following write log": {"count": 900},
@@ -70,6 +76,10 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
                 new Class<?>[] {SearchedSystem.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("sizes") ? List.of(nodes) : method.invoke(this, arguments));
+    }
+
+    Start start() {
+        return new Start(Duration.ofMillis(2 * restartMillis), Duration.ofMillis(restartMillis));
     }
 
     boolean isLight() {
@@ -113,7 +123,7 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
         Duration took = Duration.ofMillis(millis)
                 .plus(steps.isEmpty() ? episode.timing().time() : Duration.ZERO);
         return new RunResult(
-                episode,
+                this == HEAVY_RAFT ? withBound(episode) : episode,
                 directory,
                 Conclusion.EXPECTED,
                 "",
@@ -127,6 +137,17 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
                 new RunConditions(null, isFirst ? List.of() : List.of("earlier")),
                 Cause.NONE,
                 Observations.NONE);
+    }
+
+    private static Scenario withBound(Scenario episode) {
+        Workload old = episode.workload();
+        List<ReadMode> modes = ReadMode.STANDARD.stream()
+                .map(mode -> mode.name().equals("default") ? mode.withMaxStaleness(BOUND) : mode)
+                .toList();
+        return ScenarioBuilder.of(
+                episode,
+                draft -> draft.workload = new Workload(
+                        old.kind(), old.keys(), old.timeout(), old.groups(), old.levels(), modes, old.maxStaleness()));
     }
 
     @Override

@@ -18,7 +18,7 @@ final class Elections {
     private static final long MOST_SLACK_MILLIS = 2_000;
     /** A shorter election timeout gains little, since a cut takes as long to verify. */
     private static final long FASTEST_TIMEOUT = 75;
-    /** A store that takes longer to start, such as one on a JVM, also pauses for longer. */
+    /** A store whose start {@linkplain Start#cost costs} more, such as one on a JVM, also pauses for longer. */
     private static final Duration LIGHT_START = Duration.ofSeconds(2);
 
     /** The store's own election timeout, or 0 if its file does not declare it. */
@@ -150,9 +150,9 @@ final class Elections {
     }
 
     /** The election timeout for the next cluster in milliseconds; 0 unless it is clearly shorter than the store's own. */
-    long timeout(Duration startUp) {
+    long timeout(Duration startCost) {
         // The first start includes that of the testbed, so a later one may still show that the store is light.
-        if (!hasSlowedDown && timeout > inTicks(FASTEST_TIMEOUT) && startUp.compareTo(LIGHT_START) < 0) {
+        if (!hasSlowedDown && timeout > inTicks(FASTEST_TIMEOUT) && startCost.compareTo(LIGHT_START) < 0) {
             timeout = inTicks(FASTEST_TIMEOUT);
             isProven = false;
         }

@@ -65,7 +65,7 @@ final class Episodes {
     /** The workloads that have yet to get their burst of contention. */
     private final Deque<String> bursts = new ArrayDeque<>();
 
-    private Duration startUp = Duration.ZERO;
+    private Start start = Start.NONE;
     private ValueLimits limits = ValueLimits.NONE;
 
     /** A file that a first start leaves unsynced is then known, and must not end every later episode. */
@@ -159,6 +159,10 @@ final class Episodes {
         if (!bursts.isEmpty()) {
             return burst(Kind.BURST, number, settings, bursts.remove());
         }
+        Generator.Episode outlasting = probes.outlasting(generator, number, settings);
+        if (outlasting != null) {
+            return next(Kind.OUTLASTING, null, outlasting, settings);
+        }
         use.endOpening();
         return null;
     }
@@ -167,8 +171,8 @@ final class Episodes {
         ClusterSettings settings = use.settings();
         if (settings == null
                 || isOutdated(use)
-                || use.isUsedUp(startUp, system.sizes().size() > 1)) {
-            long timeout = canHurry() ? elections.timeout(startUp) : 0;
+                || use.isUsedUp(start.took(), system.sizes().size() > 1)) {
+            long timeout = canHurry() ? elections.timeout(start.cost()) : 0;
             settings = use.begin(turns.cluster(number, use, timeout, speed()), timeout);
         }
         if (use.timeout() > 0 && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
@@ -207,7 +211,8 @@ final class Episodes {
                         ? ScenarioBuilder.of(part, draft -> draft.timing = draft.timing.withWriteback())
                         : part)
                 .toList();
-        return new Planned(kind, author, drawn, parts, expected);
+        int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : start.bearableRate();
+        return new Planned(kind, author, drawn, Workloads.within(rate, parts), expected);
     }
 
     private Generator.Speed speed() {
@@ -216,7 +221,7 @@ final class Episodes {
                 failover,
                 elections.time(failover),
                 elections.timeInChains(failover),
-                elections.restart(startUp),
+                elections.restart(start.took()),
                 pace.margin(),
                 pace.failsOver() && scope.repertoire().failsOver());
     }
@@ -254,8 +259,8 @@ final class Episodes {
         }
     }
 
-    synchronized Duration startUp() {
-        return startUp;
+    synchronized Start start() {
+        return start;
     }
 
     /** Zero until it has been measured. */
@@ -264,9 +269,9 @@ final class Episodes {
     }
 
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
-    synchronized boolean started(ClusterUse use, Cluster running, Duration took) {
+    synchronized boolean started(ClusterUse use, Cluster running, Start latest) {
         // A single node starts sooner, which does not make the store light.
-        startUp = use.isOfOneNode() && system.sizes().size() > 1 && !startUp.isZero() ? startUp : took;
+        start = use.isOfOneNode() && system.sizes().size() > 1 && !start.equals(Start.NONE) ? start : latest;
         combinations.alsoAimAt(system.services().stream().filter(running::isUp).toList());
         ClusterSettings settings = use.settings();
         if (settings == null) {
@@ -319,8 +324,8 @@ final class Episodes {
         // Time is shared out, not episodes: a restart can take ten times as long as a partition.
         Generator.Episode drawn = episode.drawn();
         boolean sharesStart = result.conditions().earlierScenarios().isEmpty();
-        Duration own =
-                Collections.max(List.of(Duration.ZERO, result.took().minus(sharesStart ? startUp : Duration.ZERO)));
+        Duration own = Collections.max(
+                List.of(Duration.ZERO, result.took().minus(sharesStart ? start.took() : Duration.ZERO)));
         long usual = own.dividedBy(pace.failover().multipliedBy(FAILOVERS_IN_USUAL_EPISODE));
         List<String> faults =
                 drawn.choices().stream().filter(one -> one.startsWith("fault ")).toList();

@@ -13,7 +13,7 @@ final class Headroom {
     private static final double ROOMY_DELAY_MILLIS = 1;
     private static final double CROWDED_DELAY_MILLIS = 4;
 
-    /** The load of a start is not measured, so it must be short. */
+    /** The load of a start is not measured, so its {@linkplain Start#cost cost} must be small. */
     private static final Duration CHEAP_START = Duration.ofSeconds(3);
 
     private final int least;
@@ -29,10 +29,10 @@ final class Headroom {
     }
 
     /** From an episode whose clients kept a rate. Returns the number of jobs from now on. */
-    synchronized int learn(Saturation load, Duration startUp) {
+    synchronized int learn(Saturation load, Duration startCost) {
         if (load.schedulingDelayMillis() >= CROWDED_DELAY_MILLIS) {
             streak = Math.min(0, streak) - 1;
-        } else if (startUp.compareTo(CHEAP_START) < 0
+        } else if (startCost.compareTo(CHEAP_START) < 0
                 && load.cpuUtilization() <= ROOMY_UTILIZATION
                 && load.schedulingDelayMillis() <= ROOMY_DELAY_MILLIS) {
             streak = Math.max(0, streak) + 1;

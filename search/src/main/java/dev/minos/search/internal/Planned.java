@@ -27,6 +27,8 @@ record Planned(
         /** The scenario of an earlier finding. */
         REGRESSION,
         BURST,
+        /** Removes a node for longer than a claimed staleness bound. */
+        OUTLASTING,
         MEASURING,
         /** A burst that shows whether the store bears a shorter election timeout. */
         TRIAL,

@@ -6,7 +6,9 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.system.ReadMode;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class Probes {
     /** Of the failover time, without a reported leader. More nodes are removed only while none has mattered. */
     private static final int MEASUREMENTS = 3;
+
+    /** A search does not wait for a longer staleness bound to pass. */
+    private static final Duration LONGEST_BOUND = Duration.ofSeconds(30);
 
     private final SearchedSystem system;
     private final Scope scope;
@@ -28,6 +33,9 @@ final class Probes {
 
     private int probes;
 
+    /** The longest staleness that a read mode claims, until a fault has outlasted it. */
+    private Duration untestedBound = Duration.ZERO;
+
     Probes(SearchedSystem system, Scope scope, Pace pace, Elections elections) {
         this.system = system;
         this.scope = scope;
@@ -39,8 +47,19 @@ final class Probes {
     Generator.@Nullable Episode next(Generator generator, long number, ClusterSettings settings) {
         // Clients that give up too early would wait for writes in vain.
         boolean isPatient = mayHaveLease() || !pace.leastTimeout().isZero() || leaderLingers;
-        Generator.Wait wait = new Generator.Wait(isPatient ? pace.longest() : Pace.IMPATIENT_WAIT, leaderLingers);
+        Generator.Wait wait =
+                new Generator.Wait(isPatient ? pace.longest() : Pace.IMPATIENT_WAIT, leaderLingers, Duration.ZERO);
         return isMeasured(settings) ? null : generator.measuring(number, settings, probes++, wait);
+    }
+
+    /** Other faults last for about a failover, in which no read could exceed a longer bound. Null if none is claimed. */
+    Generator.@Nullable Episode outlasting(Generator generator, long number, ClusterSettings settings) {
+        if (untestedBound.isZero()) {
+            return null;
+        }
+        Duration least = untestedBound.plus(pace.failover()).plusSeconds(1);
+        untestedBound = Duration.ZERO;
+        return generator.measuring(number, settings, 0, new Generator.Wait(least.plus(pace.longest()), false, least));
     }
 
     boolean isMeasured(ClusterSettings settings) {
@@ -70,6 +89,13 @@ final class Probes {
     void learn(Planned episode, RunResult result, List<Long> changes, boolean hasPassed) {
         Duration leastTimeout = pace.leastTimeout();
         boolean isMeasuring = episode.kind() == Planned.Kind.MEASURING;
+        if (isMeasuring) {
+            untestedBound = result.scenario().workload().systemModes().stream()
+                    .map(ReadMode::maxStaleness)
+                    .filter(bound -> bound != null && bound.compareTo(LONGEST_BOUND) <= 0)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Duration.ZERO);
+        }
         if (isMeasuring && pace.raiseTimeoutIfUnserved(result)) {
             probes = 0;
         } else if (!episode.aimsAtElections()) {

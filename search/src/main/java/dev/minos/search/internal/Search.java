@@ -140,11 +140,12 @@ public final class Search {
         @Override
         public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
             // The preflight is no part of a start.
-            Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
+            Start start =
+                    madeNanos == 0 ? null : Start.of(system.cluster(), Duration.ofNanos(System.nanoTime() - madeNanos));
             super.whenStarted(system, stopped);
             hasStarted = true;
             healthy = system;
-            if (madeNanos != 0 && episodes.started(use, system.cluster(), took)) {
+            if (start != null && episodes.started(use, system.cluster(), start)) {
                 synchronized (Search.this) {
                     directory.add(Entry.of(scope.entry()));
                 }
@@ -333,7 +334,7 @@ public final class Search {
         if (load == null || !isTelling) {
             return;
         }
-        int allowed = headroom.learn(load, episodes.startUp());
+        int allowed = headroom.learn(load, episodes.start().cost());
         if (allowed > mostAtOnce) {
             mostAtOnce = allowed;
             listener.line("jobs     " + allowed + ", since processors are idle; --jobs sets the number");

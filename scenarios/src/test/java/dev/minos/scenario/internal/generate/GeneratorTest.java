@@ -134,7 +134,7 @@ final class GeneratorTest {
     void aMeasurementCanWaitForANewLeaderAndOwesNoServiceMeanwhile() {
         Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
         ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
-        Generator.Wait wait = new Generator.Wait(Generator.LONGEST_FAILOVER, true);
+        Generator.Wait wait = new Generator.Wait(Generator.LONGEST_FAILOVER, true, Duration.ZERO);
 
         Scenario scenario =
                 Objects.requireNonNull(generator.measuring(1, plain, 0, wait)).scenario();

@@ -104,8 +104,9 @@ public final class Generator {
      * How long a measuring episode keeps its node away.
      *
      * @param forNewLeader whether writes count only once another node leads, since the old leader goes on acknowledging
+     * @param least however soon the others serve
      */
-    public record Wait(Duration longest, boolean forNewLeader) {}
+    public record Wait(Duration longest, boolean forNewLeader, Duration least) {}
 
     public Generator(Repertoire repertoire, long seed) {
         this.repertoire = repertoire;
@@ -207,7 +208,7 @@ public final class Generator {
         Fault away = fault.at(target, target, usual, choices);
         // A step cannot end at an event, but the same fault can take over there.
         When elected = When.instead(0).on(Event.NEW_LEADER, 0, longest);
-        long least = wait.forNewLeader() ? UNSEEN_FAILOVER.toMillis() : usual;
+        long least = Math.max(wait.least().toMillis(), wait.forNewLeader() ? UNSEEN_FAILOVER.toMillis() : usual);
         List<Plan.Step> steps = wait.forNewLeader() && repertoire.reportsLeader()
                 ? List.of(When.then(0).inject(away, longest), elected.inject(away, usual, 30, longest))
                 : List.of(When.then(0).inject(away, least, 30, longest));

@@ -14,7 +14,13 @@ import java.util.List;
  */
 public interface Strategy {
     /** Faults, and the flow of requests that their timing needs. */
-    record Draft(Flow flow, List<Plan.Step> steps) {}
+    record Draft(Flow flow, List<Plan.Step> steps) {
+        /** Whether it is about contention, or waits for hundreds of writes. */
+        public boolean needsFullRate() {
+            return flow.saturates()
+                    || steps.stream().map(Plan.Step::until).anyMatch(until -> until != null && until.writes() > 100);
+        }
+    }
 
     /**
      * @param draft as it was drawn; the store's promises may have ruled out some of its faults

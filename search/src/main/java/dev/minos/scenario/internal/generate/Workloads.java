@@ -67,6 +67,22 @@ public final class Workloads {
                 .toList();
     }
 
+    /** Slows built-in workloads that run at once down to about so many requests per second. */
+    public static List<Scenario> within(int rate, List<Scenario> parts) {
+        double offered = parts.stream()
+                .flatMap(part -> part.workload().groups().stream())
+                .mapToLong(group -> (long) group.clients() * group.rate())
+                .sum();
+        return parts.stream()
+                .map(part -> offered > rate && mayVary(part)
+                        ? with(
+                                part,
+                                part.workload().timeout(),
+                                scaled(part.workload().groups(), rate / offered))
+                        : part)
+                .toList();
+    }
+
     /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
     public static Duration timeout(long failover, Choices choices) {
         long scale = Math.min(failover, Generator.LONGEST_SCALE_MILLIS);

@@ -35,6 +35,7 @@ final class CrashPlan {
     private static final long SURVEY = 3_000;
 
     private static final long LONGEST_WAIT = 6_000;
+    private static final long SLOW_RESTART = 1_200;
 
     private final Stage stage;
     private final CrashPoints.Rules rules;
@@ -172,7 +173,9 @@ final class CrashPlan {
 
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */
     Strategy.Draft finish() {
-        if (stage.cluster().nodes() == 3 && mayIsolate()) {
+        if (stage.cluster().nodes() == 3
+                && mayIsolate()
+                && (!isCostly() || stage.choices().chance(0.3))) {
             long lag = stage.failover() + WRITING;
             steps.add(When.then(stage.speed().restart().toMillis())
                     .inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
@@ -180,6 +183,11 @@ final class CrashPlan {
             steps.add(When.with(0).inject(new Isolate(Target.of(Alias.other(2))), lag, 20, patience()));
         }
         return new Strategy.Draft(needsLoad ? Flow.FILLING : Flow.LASTING, steps);
+    }
+
+    /** Whether restarts take so long that several visits would keep all other strategies waiting. */
+    boolean isCostly() {
+        return hasReplicas() && stage.speed().restart().toMillis() > SLOW_RESTART;
     }
 
     /** Whether the steps so far would waste much time if none of them came. */

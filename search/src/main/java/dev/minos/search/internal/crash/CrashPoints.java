@@ -162,11 +162,13 @@ public final class CrashPoints implements Strategy {
         boolean isAllBusy = !plan.hasReplicas() && !setup.snapshotsOften() && number % 3 == 2;
         long affordable =
                 RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
-        long count = Math.max(2, Math.min(plan.hasReplicas() ? VISITS / 2 : VISITS, affordable));
+        long count = Math.max(plan.isCostly() ? 1 : 2, Math.min(plan.hasReplicas() ? VISITS / 2 : VISITS, affordable));
         List<Visit> visits = new ArrayList<>();
         for (long left = count; left > 0; left = plan.mayWaitLong() ? Math.min(1, left - 1) : left - 1) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
-            boolean isBusy = isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
+            boolean isBusy = count == 1
+                    ? number % 3 == 1
+                    : isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
             Visit visit = visits(stage)
                     .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy)
                             .thenComparing(order))
