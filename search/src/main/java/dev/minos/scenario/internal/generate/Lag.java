@@ -37,8 +37,8 @@ public final class Lag implements Strategy {
                 && stage.repertoire().promises().tolerates() != 0
                 && (isEnough || !isHopeless);
         // A heavy store gets so few episodes that a small share would leave snapshots untested for minutes.
-        boolean isOverdue = writes == 0 && !stage.speed().isLight();
-        return !mayWork ? 0 : isOverdue ? 0.5 : hasUntried(stage) ? 0.2 : 0.02;
+        double early = stage.speed().isLight() ? 0.2 : 0.4;
+        return !mayWork ? 0 : hasUntried(stage) ? early : 0.02;
     }
 
     boolean hasUntried(Stage stage) {
