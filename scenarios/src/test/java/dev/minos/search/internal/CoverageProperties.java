@@ -229,6 +229,7 @@ final class CoverageProperties {
     @Property(tries = 2)
     void aNodeIsSoonAwayForLongerThanAClaimedStalenessBound(@ForAll long seed) throws IOException {
         assertTrue(search(SimulatedStore.HEAVY_RAFT, seed, all -> all.size() == 6).stream()
+                .filter(ran -> ran.episode().isProbe())
                 .flatMap(ran -> ran.episode().fitted().plan().steps().stream())
                 .anyMatch(step -> step.fault().line().equals("isolate first-leader")
                         && step.hold().compareTo(SimulatedStore.BOUND) > 0));

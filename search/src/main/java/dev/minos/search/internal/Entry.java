@@ -61,7 +61,7 @@ public record Entry(
      * @param events the kinds of event that occurred
      * @param finding the key of its finding; empty if it has none
      * @param leaderChanges how often a node was seen to become the leader; 0 in the journals of earlier releases
-     * @param measuring whether its fault only served to measure the failover time
+     * @param measuring whether its fault only served to measure the failover time, or to outlast a staleness bound
      * @param failedOver whether another node took over from a leader, and acknowledged a write
      * @param steps the steps by which the store changes its files, as far as they were learned in this episode
      * @param struck the faults that struck at such a step, each as {@code FAULT at STEP}

@@ -103,7 +103,7 @@ record Judged(Planned episode, List<RunResult> all, RunResult result, List<Failu
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding,
                 Elections.changes(events).size(),
-                episode.kind() == Planned.Kind.MEASURING,
+                episode.isProbe(),
                 all.stream().anyMatch(Elections::hasFailedOver),
                 crashes.steps(),
                 crashes.struck(),
@@ -130,7 +130,7 @@ record Judged(Planned episode, List<RunResult> all, RunResult result, List<Failu
                 List.of(),
                 "",
                 0,
-                episode.kind() == Planned.Kind.MEASURING,
+                episode.isProbe(),
                 false);
     }
 

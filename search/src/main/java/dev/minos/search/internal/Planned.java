@@ -44,6 +44,11 @@ record Planned(
         return parts.get(0);
     }
 
+    /** Whether its fault is the same in every search. Such episodes alone do not let a search pass. */
+    boolean isProbe() {
+        return kind == Kind.MEASURING || kind == Kind.OUTLASTING;
+    }
+
     boolean aimsAtElections() {
         return author != null && author.aimsAtElections();
     }

@@ -4,9 +4,9 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.result.Availability;
-import dev.minos.system.ReadMode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -54,7 +54,11 @@ final class Probes {
 
     /** Other faults last for about a failover, in which no read could exceed a longer bound. Null if none is claimed. */
     Generator.@Nullable Episode outlasting(Generator generator, long number, ClusterSettings settings) {
-        if (untestedBound.isZero()) {
+        FaultTemplate removal = scope.repertoire().removal();
+        // A node that is down serves no stale read.
+        if (removal == null
+                || removal.kind().impact().restartsNodes()
+                || untestedBound.compareTo(pace.failover()) <= 0) {
             return null;
         }
         Duration least = untestedBound.plus(pace.failover()).plusSeconds(1);
@@ -89,9 +93,10 @@ final class Probes {
     void learn(Planned episode, RunResult result, List<Long> changes, boolean hasPassed) {
         Duration leastTimeout = pace.leastTimeout();
         boolean isMeasuring = episode.kind() == Planned.Kind.MEASURING;
-        if (isMeasuring) {
-            untestedBound = result.scenario().workload().systemModes().stream()
-                    .map(ReadMode::maxStaleness)
+        Workload workload = result.scenario().workload();
+        if (isMeasuring && workload.kind().isOfRegisters()) {
+            untestedBound = workload.readModes().stream()
+                    .map(workload::stalenessBound)
                     .filter(bound -> bound != null && bound.compareTo(LONGEST_BOUND) <= 0)
                     .max(Comparator.naturalOrder())
                     .orElse(Duration.ZERO);

@@ -187,7 +187,7 @@ final class CrashPlan {
 
     /** Whether restarts take so long that several visits would keep all other strategies waiting. */
     boolean isCostly() {
-        return hasReplicas() && stage.speed().restart().toMillis() > SLOW_RESTART;
+        return !rules.isAlone() && hasReplicas() && stage.speed().restart().toMillis() > SLOW_RESTART;
     }
 
     /** Whether the steps so far would waste much time if none of them came. */
