@@ -64,19 +64,14 @@ def search(trials: list[Trial]) -> str:
         return [trial for trial in trials if trial["part"] == part and set(tags) <= set(trial["tags"])]
 
     aside = having("BENCHMARK", "set-aside")
-    # The data of an earlier commit has no transaction store.
-    has_txn = bool(having("BENCHMARK", "txn"))
-    txn = [
-        group("set aside, of the transaction store", having("BENCHMARK", "set-aside", "txn")),
-        group("the others of the transaction store", having("BENCHMARK", "tuned", "txn")),
-    ]
     names = sorted({trial["subject"] for trial in aside})
     return "\n".join([
         table(
             ["bugs", "searches that found them", "median time", "missed"],
-            group(f"set aside, of {'all three' if has_txn else 'both'} stores", aside),
+            group("set aside, of all three stores", aside),
             group("of these, in the handling of the disk", having("BENCHMARK", "set-aside", "disk")),
-            *(txn if has_txn else []),
+            group("set aside, of the transaction store", having("BENCHMARK", "set-aside", "txn")),
+            group("the others of the transaction store", having("BENCHMARK", "tuned", "txn")),
             group("the others of the Raft store", having("BENCHMARK", "tuned", "raft")),
             group("in Minos' nodes", having("PLANTED")),
         ),

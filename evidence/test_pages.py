@@ -22,14 +22,14 @@ class PagesTest(unittest.TestCase):
             trial("b", [], "set-aside"),
             trial("b", [], "set-aside"),
         ])
-        self.assertIn("| set aside, of both stores | 1 of 4 (25 %) | 30 s | `a`, `b` (2) |", page)
+        self.assertIn("| set aside, of all three stores | 1 of 4 (25 %) | 30 s | `a`, `b` (2) |", page)
         self.assertIn("| of these, in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
         self.assertIn("| `a` | 30 s, missed | 4 of 5, 4 of 5 |", page)
         self.assertIn("| in Minos' nodes | not measured |", page)
 
-    def test_the_transaction_store_has_rows_once_it_is_measured(self) -> None:
+    def test_the_transaction_store_has_rows_of_its_own(self) -> None:
         raft = trial("a", [30], "raft", "set-aside")
-        self.assertNotIn("transaction", pages.search([raft]))
+        self.assertIn("of the transaction store | not measured |", pages.search([raft]))
         page = pages.search([raft, trial("b", [], "txn", "set-aside"), trial("c", [9], "txn", "tuned")])
         self.assertIn("| set aside, of all three stores | 1 of 2 (50 %) | 30 s | `b` |", page)
         self.assertIn("| set aside, of the transaction store | 0 of 1 (0 %) |", page)
