@@ -167,6 +167,9 @@ class CleanlinessIT {
     }
 
     private static List<String> named(String place, Predicate<String> wanted) throws IOException {
+        if (Files.notExists(Path.of(place))) {
+            return List.of();
+        }
         try (Stream<Path> paths =
                 Files.find(Path.of(place), 4, (path, attributes) -> wanted.test(String.valueOf(path.getFileName())))) {
             return paths.map(Path::toString).toList();

@@ -100,7 +100,12 @@ class NodeProcessIT {
         List<Long> family = node.family();
         assertTrue(family.size() > 1, family.toString());
         assertEquals(0, node.stop(Duration.ofSeconds(3)));
-        Await.until("the children to end", PATIENCE, () -> family.stream().allMatch(pid -> Proc.state(pid) == '-'));
+        Await.until(
+                "the children to end",
+                PATIENCE,
+                () -> family.stream()
+                        .flatMap(pid -> ProcessHandle.of(pid).stream())
+                        .noneMatch(Proc::isRunning));
     }
 
     @Test

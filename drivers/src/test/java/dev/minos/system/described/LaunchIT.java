@@ -167,7 +167,7 @@ final class LaunchIT {
             Files.writeString(bin.resolve("date"), "#!/bin/sh\necho init " + version + "\n");
             Files.writeString(
                     bin.resolve("minos-store"),
-                    "#!/bin/sh\necho store " + version + " $(id -un); touch \"$1/up\"; exec sleep 600\n");
+                    "#!/bin/sh\necho store " + version + " $(id -u); touch \"$1/up\"; exec sleep 600\n");
             assertTrue(bin.resolve("date").toFile().setExecutable(true, false));
             assertTrue(bin.resolve("minos-store").toFile().setExecutable(true, false));
         }
@@ -179,8 +179,9 @@ final class LaunchIT {
                 ready: [test, -f, '{data}/up']
                 """.formatted(directory))) {
             system.start(PATIENCE);
-            String me = Tools.run(List.of("id", "-un"));
-            assertEquals("init 15\nstore 15 " + (me.equals("root") ? "nobody" : me) + "\n", read("n1/node.log"));
+            String me = Tools.run(List.of("id", "-u"));
+            String user = me.equals("0") ? Tools.run(List.of("id", "-u", "nobody")) : me;
+            assertEquals("init 15\nstore 15 " + user + "\n", read("n1/node.log"));
         }
     }
 

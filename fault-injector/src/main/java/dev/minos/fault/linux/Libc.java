@@ -27,6 +27,10 @@ final class Libc {
     static final short POLLIN = 1;
 
     static {
+        // A user without an account has the home "?", which JNA would create in the working directory for its cache.
+        if ("?".equals(System.getProperty("user.home")) && System.getenv("XDG_CACHE_HOME") == null) {
+            System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
+        }
         Native.register(Libc.class, "c");
     }
 

@@ -10,6 +10,7 @@ import dev.minos.fault.namespace.Inside;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +20,11 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.LifecycleContext;
+import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.junit.jupiter.api.Test;
+import org.opentest4j.TestAbortedException;
 
 /** The disk against the kernel's own file system. The calls are made in Python, because Java lacks most of them. */
 class FileCallsIT {
@@ -29,13 +34,28 @@ class FileCallsIT {
         assumeTrue(Tools.find("python3").isPresent(), "python3 is missing");
     }
 
+    /** Inside a property, a failed assumption only rejects the sample, and jqwik fails a property that has none left. */
+    public static final class WherePossible implements SkipExecutionHook {
+        @Override
+        public SkipResult shouldBeSkipped(LifecycleContext context) {
+            try {
+                assumePossible();
+                String type = Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir")))
+                        .type();
+                return List.of("ext4", "xfs").contains(type)
+                        ? SkipResult.doNotSkip()
+                        : SkipResult.skip("the temporary directory is on " + type + ", not ext4 or XFS");
+            } catch (TestAbortedException impossible) {
+                return SkipResult.skip(String.valueOf(impossible.getMessage()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    @AddLifecycleHook(WherePossible.class)
     @Property(tries = 1, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void callsActAsOnLinuxAndAPowerFailureUndoesThoseAfterTheLastSync(@ForAll long seed) throws Exception {
-        assumePossible();
-        String type = Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir")))
-                .type();
-        assumeTrue(
-                List.of("ext4", "xfs").contains(type), "the temporary directory is on " + type + ", not ext4 or XFS");
         Inside.run(RandomCalls.class, seed);
     }
 

@@ -68,7 +68,7 @@ public final class StateFile {
 
         boolean isAlive() {
             return ProcessHandle.of(pid)
-                    .filter(process -> process.isAlive() && started.equals(startOf(pid)))
+                    .filter(process -> Proc.isRunning(process) && started.equals(startOf(pid)))
                     .isPresent();
         }
 

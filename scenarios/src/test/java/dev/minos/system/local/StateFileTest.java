@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -56,6 +57,29 @@ final class StateFileTest {
         }
         Files.writeString(stored, "");
         assertEquals(Optional.empty(), file.read());
+    }
+
+    @Test
+    void aKilledClusterThatNobodyReapsHasEnded() throws IOException {
+        Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & exec cat").start();
+        try {
+            // The echo shows that cat, which reaps no child, has replaced the shell.
+            parent.outputWriter().append("ready\n").flush();
+            assertEquals("ready", parent.inputReader().readLine());
+            ProcessHandle cluster = parent.children().findFirst().orElseThrow();
+            StateFile file = new StateFile(directory);
+            file.write(state(cluster.pid(), StateFile.State.startOf(cluster.pid())));
+            assertTrue(file.read().isPresent());
+
+            cluster.destroyForcibly();
+
+            Await.until("the cluster to count as ended", () -> file.read().isEmpty());
+            assertTrue(Files.readString(Path.of("/proc/" + cluster.pid() + "/status"))
+                    .contains("State:\tZ"));
+        } finally {
+            parent.children().forEach(ProcessHandle::destroyForcibly);
+            parent.destroyForcibly();
+        }
     }
 
     @Test

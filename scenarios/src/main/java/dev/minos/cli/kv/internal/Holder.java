@@ -1,5 +1,7 @@
 package dev.minos.cli.kv.internal;
 
+import dev.minos.fault.Proc;
+import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -105,15 +106,8 @@ record Holder(
         List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList();
         all.forEach(ProcessHandle::destroy);
-        CompletableFuture<?> ended =
-                CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
-        try {
-            ended.get(END_PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException late) {
+        if (!Waiting.until(() -> all.stream().noneMatch(Proc::isRunning), END_PATIENCE)) {
             all.forEach(ProcessHandle::destroyForcibly);
-        } catch (InterruptedException e) {
-            all.forEach(ProcessHandle::destroyForcibly);
-            Thread.currentThread().interrupt();
         }
     }
 
