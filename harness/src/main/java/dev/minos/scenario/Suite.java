@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Scenarios that are run one after the other and reported together.
  *
- * @param skipped the names of further scenarios that the system cannot run, each with the reason
+ * @param skipped the names of further scenarios that the system or the machine cannot run, each with the reason
  */
 public record Suite(String name, String description, List<Scenario> scenarios, Map<String, String> skipped) {
     public Suite {

@@ -1,6 +1,7 @@
 package dev.minos.system;
 
 import dev.minos.fault.Need;
+import dev.minos.fault.namespace.Carrier;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.hosts.HostsFile;
 import java.nio.file.Path;
@@ -34,7 +35,8 @@ public record Rig(
 
     /** The environment for faults with these needs. Proxies work everywhere, inside namespaces, too. */
     public static Rig of(Set<Need> needs) {
-        boolean packets = NamespaceTestbed.inside() && Means.wantsNamespaces(needs);
+        boolean packets =
+                NamespaceTestbed.inside() && Means.wantsNamespaces(needs) && Carrier.packetsObstacle() == null;
         return new Rig(needs, packets ? Wiring.Kind.NAMESPACE : Wiring.Kind.PROXY, null, null);
     }
 

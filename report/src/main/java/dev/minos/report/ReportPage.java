@@ -17,6 +17,7 @@ import dev.minos.report.internal.section.ModeFigures;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
@@ -122,7 +123,7 @@ public final class ReportPage {
                 Formats.visible(name, 80),
                 meta(first),
                 Markup.when(isSuite, index.navigation(top)),
-                summary.markup(),
+                summary.markup(RecordedRun.skippedIn(directory).size()),
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
                 skipped(),
                 sections);
@@ -175,16 +176,15 @@ public final class ReportPage {
     }
 
     private Markup skipped() throws IOException {
-        List<Markup> items = RunFiles.object(directory.resolve("suite.json"))
-                .path("skipped")
-                .propertyStream()
+        List<Markup> items = RecordedRun.skippedIn(directory).stream()
                 .map(one -> Markup.of(
                         "<li><b>{}</b>: {}</li>",
                         Formats.visible(one.getKey(), 60),
-                        Formats.visible(one.getValue().asText(), 400)))
+                        Formats.visible(one.getValue(), 600)))
                 .toList();
         return Markup.when(
-                !items.isEmpty(), Markup.of("<section><h2>Skipped scenarios</h2><ul>{}</ul></section>", items));
+                !items.isEmpty(),
+                Markup.of("<section id=\"skipped_scenarios\"><h2>Skipped scenarios</h2><ul>{}</ul></section>", items));
     }
 
     private String suiteName(RunInfo first) throws IOException {

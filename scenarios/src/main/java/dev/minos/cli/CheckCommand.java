@@ -23,6 +23,8 @@ import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
+import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -264,7 +266,16 @@ public final class CheckCommand implements Callable<Integer> {
                 throw usage("--peer needs --bench.");
             }
             CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
-            return new CheckSession(judge, output, report == null ? null : new CheckReport(report, files)).run(files);
+            int code =
+                    new CheckSession(judge, output, report == null ? null : new CheckReport(report, files)).run(files);
+            for (Path path : paths) {
+                if (Files.isDirectory(path)) {
+                    for (var one : RecordedRun.skippedIn(path)) {
+                        (json ? err : out).println(AnomalyText.plain(one.getKey() + " skipped: " + one.getValue()));
+                    }
+                }
+            }
+            return code;
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The command in a process of its own, as a shell would start it. */
@@ -23,13 +24,18 @@ final class CommandProcess implements AutoCloseable {
 
     /** What it prints goes into a file of the directory. */
     static CommandProcess start(Path directory, String... words) throws IOException {
+        return start(directory, Map.of(), words);
+    }
+
+    static CommandProcess start(Path directory, Map<String, String> environment, String... words) throws IOException {
         List<String> command = JvmUnderTest.java();
         command.add(Main.class.getName());
         command.addAll(List.of(words));
         Path output = directory.resolve("output");
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
         return new CommandProcess(
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
+                builder.redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start(),
                 output);

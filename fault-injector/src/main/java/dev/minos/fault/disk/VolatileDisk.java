@@ -138,10 +138,10 @@ public final class VolatileDisk implements Disk {
     public static @Nullable String obstacle() {
         Path device = Path.of(FuseMount.DEVICE);
         if (!Files.exists(device)) {
-            return FuseMount.DEVICE + " is missing: modprobe fuse";
+            return FuseMount.DEVICE + " is missing: modprobe fuse, or give the container --device " + FuseMount.DEVICE;
         }
         if (!Files.isReadable(device) || !Files.isWritable(device)) {
-            return FuseMount.DEVICE + " cannot be opened: chmod 0666 " + FuseMount.DEVICE + ", as root";
+            return FuseMount.DEVICE + " cannot be opened: chmod 0666 " + FuseMount.DEVICE + ", as root on the host";
         }
         return NamespaceTestbed.obstacle();
     }

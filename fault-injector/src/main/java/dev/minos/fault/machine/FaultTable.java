@@ -2,12 +2,11 @@ package dev.minos.fault.machine;
 
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.Limits;
+import dev.minos.fault.Need;
 import dev.minos.fault.Tools;
-import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Mechanism;
 import dev.minos.fault.machine.FaultRow.Ability;
-import dev.minos.fault.namespace.Carrier;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ final class FaultTable {
 
     private final @Nullable String namespaces = NamespaceTestbed.obstacle();
     private final Ability inNamespaces = Ability.unless(namespaces);
+    private final Ability packets = Ability.unless(Machine.obstacle(Need.PACKETS));
 
     private FaultTable() {}
 
@@ -56,11 +56,11 @@ final class FaultTable {
                         shell()));
             case BLOCKING, FILES, RAFT_REQUESTS, MEMBER_REQUESTS, OPERATIONS, FAILPOINTS ->
                 new Support(YES, inNamespaces);
-            case DELAYING, RAMPING, THROTTLING, STALLING -> new Support(YES, inside(Carrier.packetsObstacle()));
+            case DELAYING, RAMPING, THROTTLING, STALLING -> new Support(YES, packets);
             case RESETTING, LATE_CLOSING -> new Support(YES, NO_STREAMS);
-            case PACKETS -> new Support(NO_PACKETS, inside(Carrier.packetsObstacle()));
+            case PACKETS -> new Support(NO_PACKETS, packets);
             case FUSE -> {
-                Ability fuse = inside(VolatileDisk.obstacle());
+                Ability fuse = Ability.unless(Machine.obstacle(Need.DISK));
                 yield new Support(
                         fuse.isThere() ? new Ability("needs a mount namespace: --network namespace") : fuse, fuse);
             }

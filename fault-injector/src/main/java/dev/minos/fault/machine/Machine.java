@@ -7,6 +7,7 @@ import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.fault.namespace.Carrier;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Detects which faults the machine supports, by trying them where that is cheap. */
@@ -41,13 +42,20 @@ public final class Machine {
 
     /** Why this machine cannot provide this environment, with a remedy; null when it can. */
     public static @Nullable String obstacle(Need need) {
-        return switch (need) {
+        List<String> missing = missing(need);
+        return missing.isEmpty() ? null : String.join("; ", missing);
+    }
+
+    /** Every prerequisite of this environment that the machine lacks, each with its remedy. */
+    public static List<String> missing(Need need) {
+        String own = switch (need) {
             case DISK -> VolatileDisk.obstacle();
             case CLOCK -> FakeClock.obstacle();
-            case PACKETS -> {
-                @Nullable String namespaces = NamespaceTestbed.obstacle();
-                yield namespaces == null ? Carrier.packetsObstacle() : namespaces;
-            }
+            case PACKETS -> Carrier.packetsObstacle();
         };
+        String namespaces = need == Need.CLOCK ? null : NamespaceTestbed.obstacle();
+        return Stream.concat(Stream.ofNullable(namespaces), Stream.ofNullable(own))
+                .distinct()
+                .toList();
     }
 }

@@ -49,9 +49,10 @@ public enum Carrier {
 
     /** Why single packets cannot be dropped, duplicated and corrupted here, with a remedy; null when they can. */
     public static @Nullable String packetsObstacle() {
-        String tun = SWITCH.obstacle();
-        String veth = VETH.obstacle();
-        return tun == null || veth == null ? null : tun + ", or " + veth;
+        return SWITCH.obstacle() == null || VETH.obstacle() == null
+                ? null
+                : Tun.DEVICE + " cannot be opened and ip is missing: apt-get install iproute2, or give the container"
+                        + " --device " + Tun.DEVICE;
     }
 
     private static @Nullable String missing(String program, String debianPackage) {

@@ -81,8 +81,9 @@ public final class NamespaceTestbed {
         }
         return way() != null
                 ? null
-                : "the kernel refuses user namespaces (sysctl user.max_user_namespaces,"
-                        + " kernel.apparmor_restrict_unprivileged_userns)";
+                : "the kernel refuses user namespaces: check the sysctls user.max_user_namespaces and"
+                        + " kernel.apparmor_restrict_unprivileged_userns, or give docker run or podman run"
+                        + " --security-opt seccomp=unconfined --security-opt apparmor=unconfined";
     }
 
     /**

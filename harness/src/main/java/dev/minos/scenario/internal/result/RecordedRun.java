@@ -84,6 +84,15 @@ public final class RecordedRun {
                 .toList();
     }
 
+    /** The scenarios that a suite left out, each with the reason. */
+    public static List<Map.Entry<String, String>> skippedIn(Path suite) throws IOException {
+        return RunFiles.object(new RunDirectory(suite).suite())
+                .path("skipped")
+                .propertyStream()
+                .map(one -> Map.entry(one.getKey(), one.getValue().asText()))
+                .toList();
+    }
+
     /** Whether a run left a verdict, in its directory or in its suite's list. */
     public static boolean hasVerdict(Path path) throws IOException {
         return RunFiles.object(new RunDirectory(path).verdict()).has("outcome")

@@ -40,14 +40,14 @@ public final class Summary {
                 runs.stream().map(run -> run.judgement().conclusion()).toList());
     }
 
-    public Markup markup() {
+    public Markup markup(int skipped) {
         Conclusion outcome = outcome();
         Headline headline = losses().isEmpty() ? Headline.of(heading()) : new Headline(lossHeading(), lossDetail());
         return Markup.of(
                 """
                 <section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
-                <h1 id="verdict-heading">{}</h1>{}{}
+                <h1 id="verdict-heading">{}</h1>{}{}{}
                 <ul class="sentences">{}</ul>{}
                 </section>
                 {}{}{}
@@ -58,6 +58,11 @@ public final class Summary {
                 headline.title(),
                 Markup.when(runs.size() == 1, runs.get(0).basis()),
                 Markup.when(!headline.detail().isEmpty(), Markup.of("<p>{}</p>", headline.detail())),
+                Markup.when(
+                        skipped > 0,
+                        Markup.of(
+                                "<p><a href=\"#skipped_scenarios\">{} skipped</a></p>",
+                                Formats.count(skipped, "scenario"))),
                 runs.size() == 1
                         ? VerdictMarkup.sentences(
                                 runs.get(0).info(), runs.get(0).judgement())

@@ -2,12 +2,15 @@ package dev.minos.cli.internal.list;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.machine.FaultRow;
 import dev.minos.fault.machine.Machine;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.system.internal.compose.ContainerFaults;
+import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.internal.Prerequisites;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,6 +82,7 @@ public final class FaultListing {
     /** The faults of one system, with a line for each of its own operations. */
     public static void ofSystem(PrintWriter out, String system, Place place) {
         out.println("Faults of " + system);
+        Prerequisites machine = new Prerequisites(place, Links.AS_NEEDED, Machine::missing);
         for (FaultRow row : Machine.faults()) {
             boolean isOwn = row.fault() instanceof AdminFault
                     && !place.store().operations().isEmpty();
@@ -87,9 +91,11 @@ public final class FaultListing {
                 String obstacle = lacking == null
                         ? FaultSupport.obstacle(fault, place.fitting().capabilities())
                         : lacking;
-                out.printf("  %-34s %s%n", fault.line(), obstacle == null ? "yes" : "no: " + obstacle);
+                String here = machine.missing(fault.needs()).isEmpty() ? "yes" : "not on this machine";
+                out.printf("  %-34s %s%n", fault.line(), obstacle == null ? here : "no: " + obstacle);
             }
         }
+        machine.missing(Set.of(Need.values())).forEach(reason -> out.println("On this machine, " + reason));
     }
 
     private static String word(FaultRow row, FaultRow.Place place) {

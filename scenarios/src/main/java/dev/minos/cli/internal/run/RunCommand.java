@@ -5,6 +5,7 @@ import dev.minos.cli.internal.support.HoldToOption;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Subcommand;
+import dev.minos.fault.machine.Machine;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;
@@ -18,6 +19,7 @@ import dev.minos.system.Capability;
 import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
+import dev.minos.testbed.internal.Prerequisites;
 import dev.minos.testbed.internal.Testbed;
 import dev.minos.testbed.internal.UpgradeOptions;
 import java.io.IOException;
@@ -99,6 +101,12 @@ public final class RunCommand extends Subcommand {
             description = "Check during the run, and stop at the first violation in a mode that has an"
                     + " expectation. Register workloads only.")
     private boolean stopAtViolation;
+
+    @Option(
+            names = "--skip-unavailable",
+            description = "Skip the scenarios for which this machine lacks namespaces, FUSE or libfaketime, so"
+                    + " that the others can pass. Default: they are unknown.")
+    private boolean skipUnavailable;
 
     @Option(names = "--knossos", description = "Ask Knossos for a second opinion. Register workloads only.")
     private boolean knossos;
@@ -193,6 +201,8 @@ public final class RunCommand extends Subcommand {
                     ? Relaunch.call(spec, "--seed", Long.toString(drawn))
                     : Relaunch.call(spec);
         }
+        suite = new Prerequisites(place, style.links(), Machine::missing)
+                .applyTo(suite, skipUnavailable, spec.commandLine().getErr()::println);
         Running running = new Running(spec, place, chosen, out.path(), style);
         if (knossos) {
             running.askKnossos();

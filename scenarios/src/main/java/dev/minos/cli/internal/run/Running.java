@@ -294,6 +294,7 @@ final class Running {
     /** Whether one scenario was asked for, and not a suite that happens to have one. */
     private static boolean isOne(Suite suite) {
         return suite.scenarios().size() == 1
+                && suite.skipped().isEmpty()
                 && suite.name().equals(suite.scenarios().get(0).name());
     }
 }

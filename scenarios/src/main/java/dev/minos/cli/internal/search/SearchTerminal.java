@@ -1,7 +1,9 @@
 package dev.minos.cli.internal.search;
 
 import dev.minos.cli.internal.support.Terminal;
+import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.machine.Machine;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.search.internal.Entry;
 import dev.minos.search.internal.Scope;
@@ -16,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * What a search prints. On a terminal its progress is one line that is redrawn; elsewhere a new line every 15 s. Safe for
@@ -47,8 +50,13 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         }
         line("clients  " + String.join(", ", scope.workloads()));
         line("faults   " + (scope.faults().isEmpty() ? "none" : String.join(", ", scope.faults())));
+        List<String> missing = Stream.of(Need.values())
+                .flatMap(need -> Machine.missing(need).stream())
+                .toList();
         scope.omitted().stream()
-                .filter(omitted -> omitted.contains("--hold-to") || omitted.equals(Scope.NOT_LINEARIZABLE))
+                .filter(omitted -> omitted.contains("--hold-to")
+                        || omitted.equals(Scope.NOT_LINEARIZABLE)
+                        || missing.stream().anyMatch(omitted::contains))
                 .forEach(omitted -> line("left out " + omitted));
     }
 
