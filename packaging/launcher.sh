@@ -5,7 +5,9 @@
 #   MINOS_CLASSPATH  more classes: your own system or workload
 #
 # Set $home to the directory of the tree or distribution. Call find_java, configure, optionally make_short_archive and
-# make_archives, and then launch.
+# make_archives, and then launch. All of it must work with macOS' Bash 3.2 and BSD tools; see LauncherIT.
+
+((BASH_VERSINFO[0] > 4)) || set +u # before 4.4, an empty array counts as unset
 
 refuse() { echo "minos: $1" >&2; exit 3; }
 
@@ -16,34 +18,41 @@ find_java() {
     [[ -x $java ]] || refuse "JAVA_HOME is $JAVA_HOME, but there is no $java."
   else
     hash java 2>/dev/null || refuse "no Java found: install a $1 17 or newer, or set JAVA_HOME."
-    java=${BASH_CMDS[java]}
+    # Bash 3 has no such table, and needs a process.
+    if declare -p BASH_CMDS &>/dev/null; then java=${BASH_CMDS[java]}; else java=$(hash -t java); fi
   fi
 }
 
-# An older JVM would fail with exit code 1, which means a violation. JAVA is the path of $java without links. Sets $version.
+# An older JVM would fail with exit code 1, which means a violation. Sets $version.
 require_java_17() {
-  local release=${1%/bin/java}/release
+  local release
+  release=$(exec readlink -f "$java" 2>/dev/null) || release=$java
+  release=${release%/bin/java}/release
   version=
   if [[ -r $release ]]; then version=$(sed -n 's/^JAVA_VERSION="\([0-9][0-9.]*\).*/\1/p' "$release"); fi
   if [[ -z $version ]]; then
     version=$("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/ *java.specification.version = //p') || true
   fi
-  [[ ${version%%.*} -ge 17 ]] || refuse "$java is Java ${version:-of an unknown version}; Minos needs 17 or newer (set JAVA_HOME)."
+  [[ -n $version ]] || refuse "$java starts no Java runtime: install Java 17 or newer, or set JAVA_HOME."
+  [[ ${version%%.*} -ge 17 ]] || refuse "$java is Java $version; Minos needs 17 or newer (set JAVA_HOME)."
 }
 
 # configure DIRECTORY JAR...: sets the class path, the JVM options and the names of the class archives in DIRECTORY.
 # The archives are optional, and more than halve the start-up time. They belong to one JVM, so their names hold its inode and
 # age. Every process that this script starts costs a short command some per cent of its time.
+# Outside Linux, $jvm is empty and there are no archives: macOS' java is a stub that stays the same when the JVM changes.
 configure() {
-  local jvm euro=$'\xe2\x82\xac' IFS=:
+  local euro=$'\xe2\x82\xac' IFS=:
   archives=$1
   shift
   classpath="$*"
-  jvm=$(exec stat -L -c %i-%Y "$java" 2>/dev/null) || jvm=0
+  [[ -r $1 && -r ${!#} && $classpath == *scenarios-* ]] || refuse "jars are missing in ${1%/*}: build or unpack Minos again."
+  jvm=
+  if [[ $OSTYPE == linux* ]]; then jvm=$(exec stat -L -c %i-%Y "$java" 2>/dev/null) || true; fi
   short=$archives/short-$jvm.jsa
   commands=$archives/commands-$jvm.jsa
   nodes=$archives/nodes-$jvm.jsa
-  [[ -f $short || -f $commands ]] || require_java_17 "$(readlink -f "$java")"
+  [[ -f $short || -f $commands ]] || require_java_17
   common=(-XX:MaxRAMPercentage=50 -Xshare:auto -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off)
   # The columns of a long history are arrays of many megabytes: they start where the collector does not copy them.
   serial=(-XX:+UseSerialGC -XX:PretenureSizeThreshold=1m)
@@ -52,6 +61,7 @@ configure() {
   if [[ "${MINOS_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ -XX:\+Use[[:alnum:]]+GC ]]; then
     serial=() g1=()
   fi
+  if [[ $OSTYPE == darwin* ]]; then return; fi # its paths are always UTF-8, and it may have no locale C.UTF-8
   # Without a UTF-8 locale the JVM would replace every non-ASCII letter of its arguments and paths. Bash can tell that
   # without starting a process, unless single categories are set: the JVM rejects them all if one is not installed.
   if [[ -z ${LC_ALL:-} && -n ${!LC_*} ]]; then
@@ -63,7 +73,7 @@ configure() {
 
 # is_missing ARCHIVE: whether to make it now. A file ARCHIVE.none records that this JVM cannot.
 is_missing() {
-  [[ ! -f $1 && ! -f $1.none && -w $archives ]] || return 1
+  [[ -n $jvm && ! -f $1 && ! -f $1.none && -w $archives ]] || return 1
   if [[ -t 2 && -z ${announced:-} ]]; then echo "minos: preparing a faster start (once) ..." >&2; fi
   announced=1
 }
@@ -113,16 +123,17 @@ make_archives() {
 }
 
 # measure ARGUMENT...: sets $bytes to the amount of text in the paths among them, and $largest to that in one file. A pipe
-# counts as large, and a link in a directory as medium.
+# counts as large, and a link in a directory as medium. Without GNU find, everything counts as large.
 measure() {
-  local word paths=()
+  local word sizes paths=()
   bytes=0 largest=0
   for word; do
     if [[ -e $word ]]; then paths+=("${word/#-/./-}"); fi
   done
   ((${#paths[@]} > 0)) || return 0
-  for word in $(exec find -H "${paths[@]}" -type p -printf '1000000000 ' -o -type l -xtype f -printf '4000000 ' \
-    -o -name '*.gz' -printf '%s0 ' -o -printf '%s ' 2>/dev/null); do
+  sizes=$(exec find -H "${paths[@]}" -type p -printf '1000000000 ' -o -type l -xtype f -printf '4000000 ' \
+    -o -name '*.gz' -printf '%s0 ' -o -printf '%s ' 2>/dev/null) || true
+  for word in ${sizes:-1000000000}; do
     bytes=$((bytes + 10#$word)) largest=$((10#$word > largest ? 10#$word : largest))
   done
 }
@@ -151,7 +162,7 @@ tune_check() {
 tune_node() {
   local words list=${home:?}/lib/jvm-flags uses=(always serving)
   [[ -f $list ]] || list=$home/kv-node/src/main/resources/dev/minos/kv/jvm-flags
-  require_java_17 "$(readlink -f "$java")"
+  require_java_17
   if ((${version%%.*} >= 25)); then uses+=(java-25); fi
   if ((${#serial[@]} > 0)); then uses+=(collector); fi
   if (($(nproc 2>/dev/null || echo 4) < 4)); then uses+=(quick-compiler); fi
@@ -159,6 +170,19 @@ tune_node() {
   while read -ra words; do
     if [[ " ${uses[*]} " == *" ${words[0]:-} "* ]]; then options+=("${words[@]:1}"); fi
   done <"$list"
+}
+
+# try_options OPTION...: a JVM that rejects MINOS_JAVA_OPTS would fail with exit code 1, so new ones are tried first, after the
+# given options. Properties may hold secrets and agents must not start twice, so both are left out.
+try_options() {
+  local word complaint tried='' words=() record=$archives/options-$jvm
+  for word in ${MINOS_JAVA_OPTS:-}; do
+    case $word in -D* | -agent* | -javaagent* | -Xrun*) ;; *) words+=("$word") ;; esac
+  done
+  if [[ -r $record ]]; then read -r tried <"$record" || true; fi
+  if [[ -z ${words[*]} || ${words[*]} == "$tried" ]]; then return; fi
+  complaint=$("$java" "$@" "${words[@]}" -version 2>&1 </dev/null) || refuse "Java rejects MINOS_JAVA_OPTS: $complaint"
+  if [[ -n $jvm ]]; then echo "${words[*]}" 2>/dev/null >"$record" || true; fi
 }
 
 # launch ARGUMENT...: replaces this shell with the command.
@@ -170,7 +194,7 @@ launch() {
     options+=(-XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
     if [[ $1 != check ]]; then collector=("${g1[@]}") options+=(-XX:TieredStopAtLevel=1); fi
   fi
-  if [[ ${1:-} == node && ${2:-} != help ]]; then # straight to the node, which halves its start-up time
+  if [[ ${1:-} == node && ${2:-} != help && $OSTYPE == linux* ]]; then # straight to the node, which halves its start-up time
     main=dev.minos.kv.NodeMain
     archive=$nodes
     tune_node
@@ -189,6 +213,7 @@ launch() {
   fi
   if [[ ${1:-} == bench ]]; then options+=("-Dminos.installation=${home:?}"); fi
   if [[ ${1:-} == check && " $* " != *" --bench"* ]]; then tune_check "${@:2}"; fi
+  if [[ -n ${MINOS_JAVA_OPTS:-} && $main == *.Main ]]; then try_options "${collector[@]}" "${options[@]}"; fi
   if [[ -f $archive ]]; then options+=("-XX:SharedArchiveFile=$archive"); fi
 
   # shellcheck disable=SC2086 # the options are words on purpose

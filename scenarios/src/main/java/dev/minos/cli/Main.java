@@ -4,6 +4,7 @@ import dev.minos.cli.internal.command.MaelstromArguments;
 import dev.minos.cli.internal.command.PlainKv;
 import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.support.Failure;
+import dev.minos.cli.internal.support.LinuxCommands;
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.PlainCommand;
 import dev.minos.scenario.MinosVersion;
@@ -125,10 +126,20 @@ public final class Main implements Runnable {
                 .setUsageHelpAutoWidth(true)
                 // An argument may be a value that begins so.
                 .setExpandAtFiles(false)
+                .setExecutionStrategy(Main::executeIfSupported)
                 .setParameterExceptionHandler((exception, unused) -> wrongUsage(exception))
                 .setExecutionExceptionHandler((exception, command, unused) -> failed(exception, command.getErr()));
         configureSubcommands(line);
         return line.execute(arguments);
+    }
+
+    private static int executeIfSupported(CommandLine.ParseResult parsed) {
+        String command = LinuxCommands.workHere() ? null : LinuxCommands.in(parsed);
+        if (command == null) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        parsed.commandSpec().commandLine().getErr().println("minos: " + LinuxCommands.refusal(command));
+        return ExitCode.TESTBED;
     }
 
     private static void configureSubcommands(CommandLine command) {

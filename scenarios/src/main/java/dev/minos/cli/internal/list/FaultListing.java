@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.list;
 
+import dev.minos.cli.internal.support.LinuxCommands;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
@@ -26,6 +27,10 @@ public final class FaultListing {
     private FaultListing() {}
 
     public static void overview(PrintWriter out) {
+        if (!LinuxCommands.workHere()) {
+            out.println("Faults: they need Linux (docs/install.md).");
+            return;
+        }
         List<FaultRow> rows = Machine.faults();
         long here = rows.stream()
                 .filter(row -> row.ability(FaultRow.Place.PROXY).isThere()

@@ -1,0 +1,145 @@
+package dev.minos.cli;
+
+import static dev.minos.cli.SimulatedMac.ARCHIVE;
+import static dev.minos.cli.SimulatedMac.TREE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.cli.Shell.Said;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Both launchers on a {@link SimulatedMac}. */
+final class LauncherIT {
+    private static final List<List<String>> COMMANDS = List.of(
+            List.of(),
+            List.of("--version"),
+            List.of("check", "my history.edn"),
+            List.of("kv", "put", "*", ""),
+            List.of("run"),
+            List.of("node", "--id", "n1"));
+
+    private Path root;
+    private SimulatedMac mac;
+
+    @BeforeEach
+    void install(@TempDir Path directory) throws IOException {
+        root = directory.toRealPath();
+        mac = new SimulatedMac(root);
+        mac.write("my history.edn", """
+                {:process 0, :type :invoke, :f :write, :value 1}
+                {:process 0, :type :ok, :f :write, :value 1}
+                """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TREE, ARCHIVE})
+    void everyWayOfCallingReachesJavaWithTheSameWords(String launcher) throws Exception {
+        mac.link("my links/relative", "../" + launcher);
+        mac.link("linked/directory", "../my links");
+        mac.link("chain", root + "/linked/directory/relative");
+        assertSaid(0, "Main]", mac.run(launcher, Map.of()));
+        List<Map<String, String>> environments = List.of(
+                Map.of("CDPATH", root.toString()),
+                Map.of("JAVA_HOME", root + "/my jdk", "LC_CTYPE", "C"),
+                Map.of("MINOS_JAVA_OPTS", "-XX:+UseParallelGC", "HOME", ""));
+
+        for (String path : List.of(launcher, "chain")) {
+            for (Map<String, String> variables : environments) {
+                for (List<String> words : COMMANDS) {
+                    Said said = mac.run(path, variables, words.toArray(String[]::new));
+
+                    String expected = "(\\[-[^]]+])+\\[-cp]\\[\\Q" + root + "\\E/[^]]+jar]\\Q[dev.minos.cli.Main]"
+                            + (words.isEmpty() ? "" : "[" + String.join("][", words) + "]");
+                    assertTrue(said.text().matches(expected), path + variables + words + said);
+                    assertEquals(2, said.text().split("-XX:\\+Use\\w+GC", -1).length, "one collector: " + said);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TREE, ARCHIVE})
+    void noFailureLooksLikeAViolation(String launcher) throws Exception {
+        assertSaid(0, "Main]", mac.run(launcher, Map.of(), "check"));
+        assertSaid(3, "JAVA_HOME is", mac.run(launcher, Map.of("JAVA_HOME", root + "/none"), "check"));
+        assertSaid(3, "MINOS_JAVA_OPTS", mac.run(launcher, realJava("-Xmx8gb"), "check"));
+
+        mac.write("copy/bin/minos", Files.readString(root.resolve(launcher)));
+        assertSaid(3, "launcher.sh", mac.run("copy/bin/minos", Map.of(), "check"));
+
+        // The java of macOS is a stub that stays the same while runtimes come and go.
+        mac.installJava("bin/java", "1.8");
+        assertSaid(3, "is Java 1.8", mac.run(launcher, Map.of(), "check"));
+        mac.write("bin/java", "#!/bin/sh\necho Unable to locate a Java Runtime. >&2; exit 1");
+        assertSaid(3, "install Java 17", mac.run(launcher, Map.of(), "check"));
+        Files.delete(root.resolve("bin/java"));
+        assertSaid(3, "no Java found", mac.run(launcher, Map.of(), "check"));
+
+        Files.deleteIfExists(root.resolve("source tree/scenarios/target/scenarios-1.jar"));
+        Files.delete(root.resolve("my programs/lib/scenarios-1.jar"));
+        assertSaid(3, "jars are missing", mac.run(launcher, realJava(""), "check"));
+
+        for (String mistake : List.of("false", "echo $unset", "echo $((1 / 0))", "if")) {
+            mac.write("source tree/packaging/launcher.sh", mistake);
+            mac.write("my programs/lib/launcher.sh", mistake);
+            assertEquals(3, mac.run(launcher, Map.of()).code(), mistake);
+        }
+    }
+
+    @Test
+    void aSourceThatIsNewerThanTheStartOfTheBuildIsBuilt() throws Exception {
+        assertSaid(0, "building", mac.run(TREE, Map.of("TZ", "PST8")));
+        Instant start = Instant.parse("2100-01-02T03:04:05Z");
+        assertEquals(
+                FileTime.from(start), Files.getLastModifiedTime(root.resolve("source tree/scenarios/target/.built")));
+
+        Files.setLastModifiedTime(
+                root.resolve("source tree/report/src/main/A.java"), FileTime.from(start.plusSeconds(1)));
+        mac.write("bin/mvn", "#!/bin/sh\nexit 1");
+        assertSaid(3, "the build failed", mac.run(TREE, Map.of()));
+    }
+
+    @Test
+    void aHistoryOfUnknownSizeKeepsTheOptimizingCompiler() throws Exception {
+        Said said = mac.run(ARCHIVE, Map.of(), "check", "my history.edn");
+
+        assertSaid(0, "Main]", said);
+        assertFalse(said.text().contains("TieredStopAtLevel"), said.text());
+    }
+
+    @Test
+    void aRealJavaChecksAndRefusesToRun() throws Exception {
+        mac.write("options", "\"-Dos.name=Mac OS X\" -XX:TieredStopAtLevel=1");
+        Map<String, String> java = realJava("@options");
+
+        assertSaid(0, "linearizable", mac.run(ARCHIVE, java, "check", "my history.edn"));
+        assertSaid(0, "Faults: they need Linux", mac.run(ARCHIVE, java, "list"));
+        Said refusal = mac.run(ARCHIVE, java, "run");
+        assertSaid(3, "'minos run' needs Linux", refusal);
+        assertEquals(1, refusal.text().lines().count(), refusal.text());
+    }
+
+    private static Map<String, String> realJava(String options) {
+        return Map.of(
+                "JAVA_HOME", System.getProperty("java.home"),
+                "MINOS_CLASSPATH", System.getProperty("java.class.path"),
+                "MINOS_JAVA_OPTS", options);
+    }
+
+    private static void assertSaid(int code, String text, Said said) {
+        assertTrue(
+                said.code() == code && said.text().contains(text), "wanted " + code + " and '" + text + "': " + said);
+    }
+}
