@@ -43,7 +43,6 @@ client:
       NODES = set(['n1', 'n2', 'n3'])
       INBOX = '_INBOX.' + uuid.uuid4().hex
       link = server = account = None
-      caught_up = set()
 
 
       class Refused(Exception):
@@ -166,11 +165,9 @@ client:
           kind, key = request['type'], KEYS + request.get('key', '').encode().hex()
           if kind == 'status':
               cluster = call(API + 'STREAM.INFO.' + STREAM, patience=0.7).get('cluster', dict(leader=server))
-              # A new replica is ready only once it has caught up. After that it may lag.
-              current = [one['current'] for one in cluster.get('replicas', []) if one['name'] == server]
-              if any(current) or cluster.get('leader') == server:
-                  caught_up.add(server)
-              ready = bool(cluster.get('leader')) and (server in caught_up or not current)
+              # A replica that lags is not ready, so one that never catches up fails the run.
+              current = all(one['current'] for one in cluster.get('replicas', []) if one['name'] == server)
+              ready = bool(cluster.get('leader')) and current
               return dict(id=server, leader=cluster.get('leader'), ready=ready)
           if kind == 'members':
               members = dict((name.split('-')[0], name) for name in replicas())
