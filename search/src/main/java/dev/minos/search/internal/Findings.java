@@ -154,7 +154,9 @@ final class Findings {
             boolean shrinks)
             throws IOException, InterruptedException {
         Path run = directory.path().resolve(finding.run());
-        Reproducer.Budget budget = new Reproducer.Budget(time, replays, MAX_CANDIDATES);
+        // The trials of a slow store can use up the time that was meant for replays.
+        Reproducer.Budget budget =
+                new Reproducer.Budget(time, shrinks ? ReplayTime.CONFIRMATION : Duration.ZERO, replays, MAX_CANDIDATES);
         Entry.Reproduction reproduction;
         try {
             Reproducer current = reproducer(run, kind, earlier);

@@ -7,7 +7,7 @@ import java.util.List;
 /** How long a search may take to reproduce a finding, and whether that is enough to shrink it. */
 record ReplayTime(Duration time, boolean shrinks) {
     /** Replays are made even if the time is over, but for no longer than this. */
-    private static final Duration CONFIRMATION = Duration.ofSeconds(90);
+    static final Duration CONFIRMATION = Duration.ofSeconds(90);
 
     /** With the start of its cluster. A store with a long failover gets that time, if it is more. */
     private static final long FAILOVERS_IN_A_REPLAY = 4;

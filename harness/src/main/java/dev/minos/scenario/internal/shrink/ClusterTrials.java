@@ -47,6 +47,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
     private int runs;
     private int errors;
     private boolean hasRun;
+    private final CompletableFuture<Void> confirmed = new CompletableFuture<>();
     private volatile boolean stopped;
     private volatile @Nullable Runnable interruption;
 
@@ -71,6 +72,11 @@ final class ClusterTrials implements Trials, AutoCloseable {
         }
     }
 
+    /** Stops as soon as a replay has shown the failure, which may be now. */
+    void stopOnceConfirmed() {
+        Future<?> ignored = confirmed.thenRun(this::stop);
+    }
+
     @Override
     public boolean isLate() {
         return isLate.getAsBoolean();
@@ -89,7 +95,11 @@ final class ClusterTrials implements Trials, AutoCloseable {
     @Override
     public Outcome fresh(Candidate candidate) throws IOException, InterruptedException, Stopped {
         cluster.discard();
-        return run("replay", candidate);
+        Outcome outcome = run("replay", candidate);
+        if (outcome == Outcome.SAME_FAILURE) {
+            confirmed.complete(null);
+        }
+        return outcome;
     }
 
     /** A run that could not be made shows nothing, so it is made again. */

@@ -43,12 +43,17 @@ public final class Reproducer {
      * The limits of one call.
      *
      * @param time after which the current run is interrupted
+     * @param overtime how much longer the runs go on while no replay has shown the failure
      * @param replays how many runs on fresh clusters confirm a scenario
      * @param candidates how many smaller scenarios are tried
      */
-    public record Budget(Duration time, int replays, int candidates) {
+    public record Budget(Duration time, Duration overtime, int replays, int candidates) {
         /** Longer than any run. */
         public static final Duration NO_TIME_LIMIT = Duration.ofDays(3650);
+
+        public Budget(Duration time, int replays, int candidates) {
+            this(time, Duration.ZERO, replays, candidates);
+        }
 
         public Budget {
             if (replays < 1) {
@@ -143,7 +148,10 @@ public final class Reproducer {
             if (interrupted) {
                 trials.stop();
             }
-            Future<?> ignored = timer.schedule(trials::stop, budget.time().toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> ignored =
+                    timer.schedule(trials::stopOnceConfirmed, budget.time().toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> unused = timer.schedule(
+                    trials::stop, budget.time().plus(budget.overtime()).toNanos(), TimeUnit.NANOSECONDS);
             Shrinking shrinking = new Shrinking(trials, budget.replays(), budget.candidates());
             Shrinking.Result result = work.on(shrinking, originals.forms());
             return new Reproduction(
