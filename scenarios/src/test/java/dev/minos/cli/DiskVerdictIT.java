@@ -58,9 +58,9 @@ final class DiskVerdictIT {
 
     @ParameterizedTest
     @TakesLong
-    @CsvSource({"24s, 1s", "2s, 23s"})
-    void aNodeThatExitsAfterADiskErrorWasHealedIsStartedAgain(String time, String quiet, @TempDir Path directory)
-            throws Exception {
+    @CsvSource({"24s, 1s, 1", "2s, 23s, 1", "2s, 100ms, 400"})
+    void aNodeThatExitsAfterADiskErrorWasHealedIsStartedAgain(
+            String time, String quiet, int writes, @TempDir Path directory) throws Exception {
         Path system = system("fsync", directory);
         Files.writeString(directory.resolve("late.yaml"), """
                 name: late
@@ -71,9 +71,11 @@ final class DiskVerdictIT {
                 plan: ['500ms +1s disk-error n1 fsync']
                 time: %s
                 quiet: %s
+                reach: %d write
+                reach-within: 30s
                 recover-within: 5s
                 expect: {consistent: linearizable}
-                """.formatted(time, quiet));
+                """.formatted(time, quiet, writes));
         try (CommandProcess run = CommandProcess.start(
                 directory,
                 "run",

@@ -47,10 +47,13 @@ public final class DiskTroubleEffect extends NodeEffect {
     @Override
     public void install() throws IOException, CannotInjectException {
         for (String node : aimedAt) {
-            foreseeEnd(node);
             Disk disk = diskOf(node);
             metBefore.put(node, disk.met(trouble));
-            disk.impose(trouble);
+            // The exit of a process that started between these two steps would count as a crash.
+            synchronized (cluster.process(node)) {
+                foreseeEnd(node);
+                disk.impose(trouble);
+            }
             imposed.add(node);
         }
     }

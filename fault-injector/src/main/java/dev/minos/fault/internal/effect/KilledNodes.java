@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Nodes that were killed for what is done to their disks, or by it, and are started again afterwards. */
-final class KilledNodes {
+public final class KilledNodes {
     private static final Duration SETTLED = Duration.ofSeconds(30);
 
     private final Cluster cluster;
@@ -69,7 +69,7 @@ final class KilledNodes {
     }
 
     /** Under the process's lock, since the healing of another fault may start it too. */
-    static void startUnlessAlive(Cluster cluster, String node) throws IOException {
+    public static void startUnlessAlive(Cluster cluster, String node) throws IOException {
         NodeProcess process = cluster.process(node);
         synchronized (process) {
             if (!process.isAlive()) {

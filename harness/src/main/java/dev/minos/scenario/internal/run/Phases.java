@@ -68,20 +68,19 @@ record Phases(
                 () -> shift.system().cluster().leader(),
                 () -> until != null && Judge.isStale(shift.recorder().snapshot(), until),
                 conditions);
-        try (StopMonitor restarts = restarts(injector);
-                StopMonitor lookout = lookout(shift.system(), workloads.first().clients())) {
-            nemesis.follow(scenario, run.setup().seed(), events);
-        }
-        injector.healAll();
-        state.enter("quiet");
         try (StopMonitor restarts = restarts(injector)) {
+            try (StopMonitor lookout = lookout(shift.system(), workloads.first().clients())) {
+                nemesis.follow(scenario, run.setup().seed(), events);
+            }
+            injector.healAll();
+            state.enter("quiet");
             pause(scenario.timing().quiet(), () -> true);
+            Optional<Simulated> simulated = ForwardingSystem.find(shift.system(), Simulated.class);
+            pause(
+                    scenario.reachWithin(),
+                    () -> simulated.filter(Simulated::needsTraffic).isPresent());
+            conditions.awaitRest();
         }
-        Optional<Simulated> simulated = ForwardingSystem.find(shift.system(), Simulated.class);
-        pause(
-                scenario.reachWithin(),
-                () -> simulated.filter(Simulated::needsTraffic).isPresent());
-        conditions.awaitRest();
     }
 
     private static void writeBack(SystemUnderTest system) throws IOException {
@@ -119,14 +118,20 @@ record Phases(
         }
         return StopMonitor.start(
                 () -> {
-                    if (injector.atWork().isZero()) {
-                        // Replacing a damaged node changes the members, which must not happen amid other faults.
-                        keepUp(node -> injector.touches(node)
-                                || supervisor.system().cluster().process(node).isDamaged());
-                    }
+                    // Replacing a damaged node changes the members, which must not happen amid other faults.
+                    keepUp(node -> isHeld(injector, node)
+                            || supervisor.system().cluster().process(node).isDamaged());
                     return false;
                 },
                 state);
+    }
+
+    /** Whether a fault decides when the node starts. A fault of its links does not. */
+    private static boolean isHeld(Injector injector, String node) {
+        return !injector.atWork().isZero()
+                || injector.open().stream()
+                        .anyMatch(active -> active.nodes().contains(node)
+                                && !Impact.of(active.fault()).isOnLinks());
     }
 
     /** A node that has exited unnoticed would count as up while the next fault removes another one. */

@@ -4,6 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Renewal;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.effect.KilledNodes;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,9 +33,12 @@ public record Supervisor(SystemUnderTest system, boolean hasProcesses) {
         List<String> ended = ended().stream().filter(node -> !isHit.test(node)).toList();
         List<String> started = new ArrayList<>();
         for (String node : ended) {
-            if (!cluster.process(node).isDamaged()) {
-                cluster.process(node).start();
-                started.add(node);
+            NodeProcess process = cluster.process(node);
+            synchronized (process) {
+                if (!process.isDamaged() && !isHit.test(node)) {
+                    KilledNodes.startUnlessAlive(cluster, node);
+                    started.add(node);
+                }
             }
         }
         // Until it serves it is not up, whatever the next fault takes for granted.
