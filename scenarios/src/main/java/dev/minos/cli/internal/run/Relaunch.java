@@ -5,7 +5,9 @@ import dev.minos.fault.Need;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.Means;
 import dev.minos.testbed.internal.Place;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +47,14 @@ public final class Relaunch {
         List<String> words =
                 new ArrayList<>(spec.commandLine().getParent().getParseResult().originalArgs());
         words.addAll(List.of(more));
+        // Inside, root cannot write to another user's directory, such as a workspace that is mounted into a container.
+        File out = spec.findOption("--out").<Path>getValue().toFile();
+        boolean isNew = out.mkdirs();
         int code = NamespaceTestbed.relaunch(Main.class, words);
+        if (isNew) {
+            // This fails if the command has kept anything there.
+            boolean ignored = out.delete();
+        }
         if (code > KILLED) {
             throw new IOException("The testbed was killed by signal " + (code - KILLED) + " inside its namespaces.");
         }
