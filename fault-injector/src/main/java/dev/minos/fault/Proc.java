@@ -27,19 +27,6 @@ public final class Proc {
         return fields.size() > 19 ? fields.get(19) : null;
     }
 
-    /**
-     * Unlike {@link ProcessHandle#isAlive}, this is false for a zombie. In a container whose first process reaps no orphans,
-     * they stay zombies for good.
-     */
-    public static boolean isRunning(ProcessHandle process) {
-        List<String> fields = statFields(ROOT.resolve(process.pid() + "/stat"));
-        // The state is that of the first thread, which others can outlive. Field 20 counts the threads.
-        boolean isZombie = fields.size() > 17
-                && fields.get(0).equals("Z")
-                && fields.get(17).equals("1");
-        return !isZombie && process.isAlive();
-    }
-
     /** The session of this process. */
     static String session() {
         List<String> fields = statFields(ROOT.resolve("self/stat"));

@@ -46,7 +46,7 @@ public final class Machine {
         return missing.isEmpty() ? null : String.join("; ", missing);
     }
 
-    /** Every prerequisite of this environment that the machine lacks, each with its remedy. */
+    /** Every prerequisite of this environment that the machine lacks, each with its remedy. Not API. */
     public static List<String> missing(Need need) {
         String own = switch (need) {
             case DISK -> VolatileDisk.obstacle();
