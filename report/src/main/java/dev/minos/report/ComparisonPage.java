@@ -12,6 +12,7 @@ import dev.minos.report.internal.section.VerdictMarkup;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.ModeStatus;
+import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,7 +87,9 @@ public final class ComparisonPage {
         return digests;
     }
 
-    private String html(Path beforePath, Path afterPath, Consumer<String> told) {
+    private String html(Path beforePath, Path afterPath, Consumer<String> told) throws IOException {
+        List<String> notCompared = notCompared(afterPath);
+        String compared = notCompared.isEmpty() ? "Both runs" : "The scenarios that ran both times";
         List<String> changes = new ArrayList<>();
         TreeMap<Change.Kind, Integer> counts = new TreeMap<>();
         for (String scenario : scenarios) {
@@ -100,11 +103,11 @@ public final class ComparisonPage {
         StringJoiner heading = new StringJoiner("; ", "", ".")
                 .setEmptyValue(
                         changes.isEmpty()
-                                ? "Both runs have the same verdicts."
+                                ? compared + " have the same verdicts."
                                 : Formats.count(changes.size(), "verdict") + " changed.");
         counts.forEach((kind, count) -> heading.add(Formats.count(count, "scenario") + " " + kind.text));
         String style = !counts.isEmpty() ? counts.firstKey().cssClass : changes.isEmpty() ? "" : "verdict-unknown";
-        changes.addAll(onlyInOne());
+        changes.addAll(notCompared);
         told.accept(heading.toString());
         changes.forEach(change -> told.accept("  " + change));
         List<Markup> sections = scenarios.stream()
@@ -140,10 +143,13 @@ public final class ComparisonPage {
                 Comparator.comparing(one -> one.run().judgement().conclusion()));
     }
 
-    private List<String> onlyInOne() {
+    private List<String> notCompared(Path afterPath) throws IOException {
         List<String> alone = new ArrayList<>();
         before.keySet().stream().filter(s -> !after.containsKey(s)).forEach(s -> alone.add(s + " (only before)"));
         after.keySet().stream().filter(s -> !before.containsKey(s)).forEach(s -> alone.add(s + " (only after)"));
+        RecordedRun.skippedIn(afterPath).stream()
+                .filter(one -> !before.containsKey(one.getKey()))
+                .forEach(one -> alone.add(one.getKey() + " (skipped)"));
         return alone.isEmpty() ? alone : List.of("Not compared: " + Formats.visible(Formats.list(alone), 400) + ".");
     }
 

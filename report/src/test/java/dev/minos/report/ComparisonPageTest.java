@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +44,29 @@ class ComparisonPageTest {
         Path run = Fixtures.violated(directory.resolve("run"));
         String html = Files.readString(ComparisonPage.write(run, run));
         assertTrue(html.contains("Both runs have the same verdicts."));
+    }
+
+    @Test
+    void aSkippedScenarioIsNotSaidToHaveTheSameVerdict() throws IOException {
+        Path then = directory.resolve("then");
+        Path now = directory.resolve("now");
+        Fixtures.ok(then.resolve("ok"));
+        Fixtures.ok(now.resolve("ok"));
+        String failed = RunInfo.read(Fixtures.forbidden(then.resolve("failed"))).scenario();
+        Files.writeString(now.resolve("suite.json"), "{\"skipped\": {\"" + failed + "\": \"no FUSE\"}}");
+
+        for (List<Path> pair : List.of(List.of(then, now), List.of(now, then), List.of(now, now))) {
+            List<String> told = new ArrayList<>();
+            ComparisonPage.write(pair.get(0), pair.get(1), told::add);
+            assertEquals(
+                    List.of(
+                            "The scenarios that ran both times have the same verdicts.",
+                            "  Not compared: " + failed
+                                    + (pair.get(0).equals(then)
+                                            ? " (only before)."
+                                            : pair.contains(then) ? " (only after)." : " (skipped).")),
+                    told);
+        }
     }
 
     @Test

@@ -33,8 +33,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -266,17 +268,25 @@ public final class CheckCommand implements Callable<Integer> {
                 throw usage("--peer needs --bench.");
             }
             CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
-            int code =
-                    new CheckSession(judge, output, report == null ? null : new CheckReport(report, files)).run(files);
-            for (Path path : paths) {
-                if (Files.isDirectory(path)) {
-                    for (var one : RecordedRun.skippedIn(path)) {
-                        (json ? err : out).println(AnomalyText.plain(one.getKey() + " skipped: " + one.getValue()));
-                    }
-                }
-            }
+            List<String> skipped = skipped(files);
+            CheckReport page = report == null ? null : new CheckReport(report, files, skipped);
+            int code = new CheckSession(judge, output, page).run(files);
+            skipped.forEach((json ? err : out)::println);
             return code;
         }
+    }
+
+    /** A line for each scenario that was left out by a suite in or below the named directories. */
+    private List<String> skipped(List<Path> files) throws IOException {
+        Set<String> lines = new LinkedHashSet<>();
+        for (Path file : files) {
+            Path suite = file.getParent() == null ? null : file.getParent().getParent();
+            if (suite != null && paths.stream().anyMatch(suite::startsWith)) {
+                RecordedRun.skippedIn(suite)
+                        .forEach(one -> lines.add(AnomalyText.plain(one.getKey() + " skipped: " + one.getValue())));
+            }
+        }
+        return List.copyOf(lines);
     }
 
     private int bench(HistoryJudge judge, List<Path> files, PrintWriter out) throws IOException {

@@ -51,18 +51,36 @@ final class WithoutNamespacesIT {
                 expect: {consistent: %s}
                 """.formatted(expected));
         Path run = Path.of(out(), "latest");
+        Path page = directory.resolve("check.html");
 
         String output = minos(code, "run", "torn-write", file.toString(), option, "--out", out());
 
         assertAdvises(output.substring(0, output.indexOf("seed ")));
         assertAdvises(output.substring(output.indexOf("operations  outcome")));
-        assertAdvises(minos(code, "check", run.toString()));
+        assertAdvises(minos(code, "check", run.toString(), "--report", page.toString()));
+        assertAdvises(Files.readString(page));
+        assertAdvises(minos(code, "check", out()));
         Files.delete(run.resolve("report.html"));
         minos(0, "report", run.toString());
         for (String name : List.of("suite.json", "junit.xml", "report.html")) {
             assertAdvises(Files.readString(run.resolve(name)));
         }
         assertEquals(code != 2, Files.readString(run.resolve("report.html")).contains("1 scenario skipped"));
+        assertReplayWithADiskFaultGivesNoRate(run.resolve("custom"));
+    }
+
+    private void assertReplayWithADiskFaultGivesNoRate(Path run) throws IOException, InterruptedException {
+        String entry = """
+                {"time":%1$d,"begun":%1$d,"id":1,"phase":"%2$s","fault":"torn-write n1 raft/**",\
+                "intent":"torn-write n1 raft/**","links":[],"nodes":["n1"],"evidence":{}}
+                """;
+        Files.writeString(
+                run.resolve("faults.jsonl"),
+                entry.formatted(60_000_000_000L, "installed") + entry.formatted(61_000_000_000L, "healed"));
+
+        String output = minos(2, "replay", run.toString(), "--out", out());
+
+        assertTrue(output.contains(ADVICE) && !output.contains("reproduced"), output);
     }
 
     @TakesLong

@@ -27,6 +27,7 @@ public final class HistoryReport {
 
     private final int expectedFiles;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Markup> skipped = new ArrayList<>();
     private final StringJoiner charts = new StringJoiner(",");
     private long usedBytes;
 
@@ -75,6 +76,11 @@ public final class HistoryReport {
         entries.add(new Entry(nextAnchor(), file, Conclusion.UNKNOWN, "Not checked", "", summary, Markup.NONE));
     }
 
+    /** A line about a scenario that a suite left out. It does not change the outcome. */
+    public void addSkipped(String line) {
+        skipped.add(Markup.of("<p><bdi>{}</bdi></p>", Formats.visible(line, 900)));
+    }
+
     private String nextAnchor() {
         return "history-" + (entries.size() + 1);
     }
@@ -101,7 +107,7 @@ public final class HistoryReport {
                 <header class="top"><span class="brand">Minos</span> <span>history check</span></header>
                 <main><section id="verdict" class="verdict verdict-{}" aria-labelledby="verdict-heading">
                 <p class="badge"><span aria-hidden="true">{}</span> {}</p>
-                <h1 id="verdict-heading"><bdi>{}</bdi></h1>{}</section>
+                <h1 id="verdict-heading"><bdi>{}</bdi></h1>{}{}</section>
                 <p class="note">A history does not record the system under test. Any read modes that it names are checked separately.</p>
                 {}{}</main>
                 <footer><p>Written by <code>minos check --report</code>. <code>#12</code> is the operation with index 12, as in
@@ -112,6 +118,7 @@ public final class HistoryReport {
                 label,
                 name,
                 single ? worst.summary() : counts(labels),
+                skipped,
                 single ? Markup.NONE : table(sorted),
                 sorted.stream()
                         .map(entry -> single ? article(entry, Markup.NONE) : article(entry, head(entry)))

@@ -20,10 +20,11 @@ public final class CheckReport {
     private @Nullable String failure;
 
     /** @throws UsageException if the page cannot be written to {@code path} */
-    public CheckReport(Path path, List<Path> inputs) {
+    public CheckReport(Path path, List<Path> inputs, List<String> skipped) {
         this.path = path;
         file = ReportFile.at(path, inputs);
         page = new HistoryReport(inputs.size());
+        skipped.forEach(page::addSkipped);
     }
 
     /** A page that cannot be made does not cost the verdict; {@link #write} reports it. */

@@ -91,6 +91,8 @@ public final class ReplayCommand extends Subcommand {
         PrintWriter terminal = spec.commandLine().getOut();
         List<RunResult> results = begun.stream()
                 .filter(result -> result.cause() != Cause.INTERRUPTED)
+                // A replay that this machine could not start says nothing about the failure.
+                .filter(result -> result.conclusion() != Conclusion.UNKNOWN || Replay.isRun(result.directory()))
                 .toList();
         if (results.isEmpty()) {
             return;
