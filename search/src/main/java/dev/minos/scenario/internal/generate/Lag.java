@@ -23,6 +23,10 @@ public final class Lag implements Strategy {
 
     private static final int LONGEST = 10_000;
     private static final int EARLY_CRASHES = 3;
+    private static final long FSYNC_MILLIS = 100;
+
+    /** A lag is too costly to leave the moment to chance, so the crashes strike this many fsyncs in turn. */
+    private static final int FSYNCS = 4;
 
     private int writes;
     private int crashes;
@@ -67,11 +71,11 @@ public final class Lag implements Strategy {
         long longest = 2 * stage.failover() + Math.min(40_000, 10L * writes);
         List<Plan.Step> steps = new ArrayList<>(List.of(When.then(0).inject(away, stage.scale() / 2, writes, longest)));
         if (isEnough && canCrash(stage)) {
-            crashes++;
             // Slow fsyncs stretch the moments in which only some of its files are new.
             long patience = longest + 2 * stage.failover() + 15_000;
-            long after = stage.choices().between(10, 400);
-            steps.add(When.with(0).inject(Fault.parse("slow-fsync " + node + " 100ms"), patience + after));
+            long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + stage.choices().between(10, FSYNC_MILLIS - 10);
+            steps.add(When.with(0)
+                    .inject(Fault.parse("slow-fsync " + node + " " + FSYNC_MILLIS + "ms"), patience + after));
             When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
             steps.add(installing.inject(Fault.parse("kill it"), 100));
         }

@@ -163,6 +163,21 @@ final class StrategiesTest {
         assertEquals("received", later.get(0).triggers().get(0).argument());
     }
 
+    @Property(tries = 10)
+    void successiveCrashesOfAReceiverFallIntoSuccessiveSlowFsyncs(@ForAll long seed) {
+        for (Generator.Speed speed : List.of(LIGHT, HEAVY)) {
+            Generator seeded = new Generator(ALL, seed);
+            Lag lag = new Lag();
+            lag.ended(outcome(seeded.draw(0, DISKS, speed, lag::draw).scenario(), receipt("n2")));
+            List<Long> fsyncs = new ArrayList<>();
+            for (int number = 1; number <= 5; number++) {
+                Scenario crash = seeded.draw(number, DISKS, speed, lag::draw).scenario();
+                fsyncs.add(crash.triggers().get(0).delay().toMillis() / 100);
+            }
+            assertEquals(List.of(0L, 1L, 2L, 3L, 0L), fsyncs);
+        }
+    }
+
     @Test
     void aBystanderOutlastsThreeLeadersOfFiveNodesThatKeepTheirLogs() {
         Bystander bystander = new Bystander();
