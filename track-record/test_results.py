@@ -1,5 +1,6 @@
 """Run with: python3 -m unittest discover track-record"""
 
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
@@ -101,3 +102,9 @@ class ResultsTest(unittest.TestCase):
     def test_a_late_finding_does_not_count(self) -> None:
         late = searched(ETCD.subject, LOSS | {"seconds": 601})
         self.assertEqual("0 of 1", self.score(late, searched(CONTROL, seconds=900)))
+
+    def test_the_recorded_results_need_no_kept_episode(self) -> None:
+        runner = Path(__file__).with_name("run.py")
+        with tempfile.TemporaryDirectory() as empty:
+            printed = subprocess.check_output([runner, "--work", empty, "table"], text=True)
+        self.assertIn("published bugs were found", printed)
