@@ -27,6 +27,16 @@ public final class Proc {
         return fields.size() > 19 ? fields.get(19) : null;
     }
 
+    /** Unlike {@link ProcessHandle#isAlive}, false for a zombie, which a container's first process may never reap. */
+    public static boolean isRunning(ProcessHandle process) {
+        List<String> fields = statFields(ROOT.resolve(process.pid() + "/stat"));
+        // The state is that of the first thread, which others can outlive, so the number of threads counts too.
+        return !(fields.size() > 17
+                        && fields.get(0).equals("Z")
+                        && fields.get(17).equals("1"))
+                && process.isAlive();
+    }
+
     /** The session of this process. */
     static String session() {
         List<String> fields = statFields(ROOT.resolve("self/stat"));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,7 +105,7 @@ class NodeProcessIT {
                 PATIENCE,
                 () -> family.stream()
                         .flatMap(pid -> ProcessHandle.of(pid).stream())
-                        .noneMatch(Commands::isRunning));
+                        .noneMatch(Proc::isRunning));
     }
 
     @Test

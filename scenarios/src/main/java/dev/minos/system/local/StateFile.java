@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.Proc;
-import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -69,7 +68,7 @@ public final class StateFile {
 
         boolean isAlive() {
             return ProcessHandle.of(pid)
-                    .filter(process -> Commands.isRunning(process) && started.equals(startOf(pid)))
+                    .filter(process -> Proc.isRunning(process) && started.equals(startOf(pid)))
                     .isPresent();
         }
 

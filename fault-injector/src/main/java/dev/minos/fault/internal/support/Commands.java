@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,17 +33,6 @@ public final class Commands {
     private static final int LAST_LINES = 5;
 
     private Commands() {}
-
-    /** Unlike {@link ProcessHandle#isAlive}, false for a zombie, which a container's first process may never reap. */
-    public static boolean isRunning(ProcessHandle process) {
-        try {
-            String status = Files.readString(Path.of("/proc/" + process.pid(), "status"), StandardCharsets.ISO_8859_1);
-            // The state is that of the first thread, which others can outlive.
-            return process.isAlive() && !(status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n"));
-        } catch (IOException gone) {
-            return process.isAlive();
-        }
-    }
 
     /** The exit code and the stripped output of a command. */
     public record Result(int code, String out, String err) {

@@ -1,7 +1,7 @@
 package dev.minos.cli.kv.internal;
 
+import dev.minos.fault.Proc;
 import dev.minos.fault.Waiting;
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -106,7 +106,7 @@ record Holder(
         List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList();
         all.forEach(ProcessHandle::destroy);
-        if (!Waiting.until(() -> all.stream().noneMatch(Commands::isRunning), END_PATIENCE)) {
+        if (!Waiting.until(() -> all.stream().noneMatch(Proc::isRunning), END_PATIENCE)) {
             all.forEach(ProcessHandle::destroyForcibly);
         }
     }
