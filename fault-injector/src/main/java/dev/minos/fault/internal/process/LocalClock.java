@@ -3,11 +3,14 @@ package dev.minos.fault.internal.process;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.Tools;
 import dev.minos.fault.internal.clock.ClockReader;
+import dev.minos.fault.internal.support.Commands;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +43,7 @@ public record LocalClock(String library, String file, ClockReader reader) implem
     }
 
     private static String output(List<String> command) throws IOException {
-        List<String> whateverItsExitCode = new ArrayList<>(List.of("/bin/sh", "-c", "\"$@\"; :", "sh"));
-        whateverItsExitCode.addAll(command);
-        return Tools.run(whateverItsExitCode);
+        return Commands.runPiped(command, Commands.PATIENCE).out();
     }
 
     private static @Nullable Path find() {
@@ -89,8 +90,19 @@ public record LocalClock(String library, String file, ClockReader reader) implem
 
     /** Whether a program is one in Go: it may load the library, and asks the kernel for the time all the same. */
     static boolean isGo(Path program) throws IOException {
-        return Tools.run(List.of("/bin/sh", "-c", "grep -q -a -F '" + FakeClock.GO + "' " + program + " && echo go; :"))
-                .contains("go");
+        try (InputStream in = new FileInputStream(program.toFile())) {
+            byte[] chunk = new byte[1 << 16];
+            String text = "";
+            for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+                // The marker may begin in the chunk before.
+                text = text.substring(Math.max(0, text.length() - FakeClock.GO.length()))
+                        + new String(chunk, 0, count, StandardCharsets.ISO_8859_1);
+                if (text.contains(FakeClock.GO)) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     /** Removes what libfaketime leaves in shared memory for a process that was killed. */
