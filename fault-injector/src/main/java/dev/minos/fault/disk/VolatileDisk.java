@@ -3,25 +3,28 @@ package dev.minos.fault.disk;
 import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.disk.internal.Content;
-import dev.minos.fault.disk.internal.DiskObserver;
 import dev.minos.fault.disk.internal.Inode;
 import dev.minos.fault.disk.internal.Operations;
+import dev.minos.fault.disk.internal.Refusal;
 import dev.minos.fault.disk.internal.Session;
 import dev.minos.fault.disk.internal.Steps;
 import dev.minos.fault.disk.internal.SyncCalls;
 import dev.minos.fault.disk.internal.Tree;
 import dev.minos.fault.disk.internal.Troubles;
+import dev.minos.fault.disk.internal.WholeDiskSync;
 import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.linux.FileProbe;
 import dev.minos.fault.linux.FuseMount;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -47,7 +50,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VolatileDisk implements Disk {
     /** Of the files that a power failure changed. Reading all of a store would keep it down for long. */
-    private static final int MOST_SUMMED = 8;
+    private static final int MOST_COMPARED = 8;
+
+    /** Reading a preallocated log of 64 MiB to its end would keep a node down for seconds. */
+    private static final int COMPARED_BYTES = 4 << 20;
 
     private final Path directory;
     private final Path store;
@@ -55,6 +61,7 @@ public final class VolatileDisk implements Disk {
     private final Troubles troubles;
     private final Operations operations;
     private final Steps steps;
+    private final WholeDiskSync wholeSync;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Inode probe;
@@ -83,11 +90,12 @@ public final class VolatileDisk implements Disk {
         this.probe = new Inode(Operations.PROBE, Inode.FILE | 0666, probeBytes, null);
         this.steps = new Steps(tree, lock);
         this.operations = new Operations(tree, troubles, probe, steps);
+        this.wholeSync = new WholeDiskSync(directory.toRealPath(), lock, tree, troubles, operations);
         this.session = mount();
     }
 
     private Session mount() throws IOException {
-        return Session.start(directory, lock, changed, operations, new Session.Fsyncs() {
+        Session started = Session.start(directory, lock, changed, operations, new Session.Fsyncs() {
             @Override
             public boolean holds(Inode inode) throws IOException {
                 return isHeld(inode);
@@ -98,6 +106,8 @@ public final class VolatileDisk implements Disk {
                 return troubles.fsyncDelay(inode == probe);
             }
         });
+        wholeSync.mounted();
+        return started;
     }
 
     /**
@@ -114,9 +124,8 @@ public final class VolatileDisk implements Disk {
         if (!NamespaceTestbed.inside()) {
             throw new IOException("Minos is not running inside its namespaces");
         }
-        Path realPath = Files.createDirectories(directory).toRealPath();
         VolatileDisk disk = mounted(directory, store, seed);
-        disk.seesSyncCalls = SyncCalls.deliverTo(disk, realPath);
+        disk.seesSyncCalls = SyncCalls.deliverTo(disk.wholeSync);
         return disk;
     }
 
@@ -189,10 +198,14 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public synchronized Look look() throws IOException {
-        Look seen = DiskObserver.look(directory.resolve(Operations.PROBE_NAME));
-        // The observer's own time includes the start of a process, which can exceed a short delay.
+        int[] errnos = FileProbe.writeReadAndSync(directory.resolve(Operations.PROBE_NAME));
+        if (Arrays.stream(errnos).anyMatch(errno -> errno != 0 && errno != Refusal.EIO && errno != Refusal.ENOSPC)) {
+            throw new IOException(
+                    "cannot probe " + directory + ": write, read and fsync gave the errnos " + Arrays.toString(errnos));
+        }
+        // The caller's own time includes scheduling, which can exceed a short delay.
         Duration took = operations.takeProbeTime();
-        return took == null ? seen : new Look(seen.write(), seen.read(), seen.fsync(), took);
+        return new Look(errnos[0], errnos[1], errnos[2], took == null ? Duration.ZERO : took);
     }
 
     @Override
@@ -206,6 +219,7 @@ public final class VolatileDisk implements Disk {
     }
 
     private Loss fail(@Nullable Random random) throws IOException {
+        wholeSync.unmounted();
         session.end();
         lastUnsynced = steps.unsynced();
         Loss loss = locked(() -> random == null ? drop() : tear(random));
@@ -313,13 +327,7 @@ public final class VolatileDisk implements Disk {
     public void sync() throws IOException {
         lock.lock();
         try {
-            for (Inode inode : tree.all()) {
-                if (inode.content != null) {
-                    inode.content.sync();
-                }
-            }
-            tree.commit();
-            tree.settle();
+            tree.sync();
         } finally {
             lock.unlock();
         }
@@ -327,8 +335,8 @@ public final class VolatileDisk implements Disk {
 
     @Override
     public synchronized boolean showsOnlyWhatIsDurable() throws IOException {
-        SortedMap<String, Long> sizes = new TreeMap<>();
-        Map<String, String> sums = new TreeMap<>();
+        Map<Path, Long> sizes = new HashMap<>();
+        Map<Path, Content> sample = new HashMap<>();
         lock.lock();
         try {
             for (Map.Entry<String, Inode> file : tree.files().entrySet()) {
@@ -336,30 +344,22 @@ public final class VolatileDisk implements Disk {
                 if (content == null || content.isVolatile()) {
                     return false;
                 }
-                byte[] path = file.getKey().getBytes(StandardCharsets.ISO_8859_1);
-                sizes.put(new String(path, StandardCharsets.UTF_8), content.size());
-                // A path cannot hold other characters in every locale.
-                if (lastUnsynced.contains(file.getKey())
-                        && sums.size() < MOST_SUMMED
-                        && file.getKey().matches("[ -~]+")) {
-                    sums.put(file.getKey(), content.checksum());
+                Path path = Tree.hostPath(file.getKey());
+                sizes.put(path, content.size());
+                if (lastUnsynced.contains(file.getKey()) && sample.size() < MOST_COMPARED) {
+                    sample.put(path, content);
                 }
             }
         } finally {
             lock.unlock();
         }
-        // Read errors are meant for the node, which is down.
-        troubles.suspend();
-        try {
-            for (Map.Entry<String, String> sum : sums.entrySet()) {
-                if (!sum.getValue().equals(DiskObserver.checksum(directory.resolve(sum.getKey())))) {
-                    return false;
-                }
+        for (Map.Entry<Path, Content> file : sample.entrySet()) {
+            byte[] durable = locked(() -> file.getValue().head(COMPARED_BYTES));
+            if (!Arrays.equals(durable, FileProbe.head(directory.resolve(file.getKey()), durable.length))) {
+                return false;
             }
-            return sizes.equals(DiskObserver.sizes(directory));
-        } finally {
-            troubles.resume();
         }
+        return sizes.equals(FileProbe.sizes(directory));
     }
 
     @Override
@@ -378,7 +378,7 @@ public final class VolatileDisk implements Disk {
             return;
         }
         open = false;
-        SyncCalls.forget(this);
+        SyncCalls.forget(wholeSync);
         releaseFsync();
         session.end();
         lock.lock();

@@ -40,6 +40,8 @@ final class Libc {
 
     static native int close(int descriptor) throws LastErrorException;
 
+    static native int fsync(int descriptor) throws LastErrorException;
+
     static native int ioctl(int descriptor, long request, ByteBuffer argument) throws LastErrorException;
 
     static native long read(int descriptor, ByteBuffer buffer, long count) throws LastErrorException;

@@ -18,6 +18,7 @@ public final class SyncTrap {
 
     private static final long RECEIVE = 0xc0502100L;
     private static final long SEND = 0xc0182101L;
+    private static final long ID_VALID = 0x40082102L;
     private static final int CONTINUE = 1;
     private static final int ENOENT = 2;
 
@@ -67,13 +68,26 @@ public final class SyncTrap {
 
     /** Waits for the next call. */
     public Call next() throws IOException {
+        return next(() -> {});
+    }
+
+    /** @param onMissed runs for each call that a signal ended before it was received, which seccomp cannot prevent */
+    public Call next(Runnable onMissed) throws IOException {
         while (true) {
             ByteBuffer call = ByteBuffer.allocateDirect(80).order(ByteOrder.nativeOrder());
             if (exchange(RECEIVE, call)) {
                 return new Call(
                         call.getLong(0), call.getInt(8), call.getInt(16) == abi.sync() ? null : call.getInt(32));
             }
+            onMissed.run();
         }
+    }
+
+    /** False once the caller has been killed. */
+    public boolean isWaiting(Call call) throws IOException {
+        return exchange(
+                ID_VALID,
+                ByteBuffer.allocateDirect(8).order(ByteOrder.nativeOrder()).putLong(0, call.id()));
     }
 
     /** Lets the kernel perform the call or, unless the errno is 0, fails it. */

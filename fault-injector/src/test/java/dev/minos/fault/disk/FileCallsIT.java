@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.namespace.Inside;
@@ -137,6 +138,67 @@ class FileCallsIT {
                 }
                 assertEquals(1, other.disk.powerFailure().directories());
             }
+        }
+    }
+
+    @Test
+    void syncfsActsAsOnLinuxOrTheDiskNamesTheInterception() throws Exception {
+        assumePossible();
+        Inside.run(InterceptedCalls.class);
+    }
+
+    public static final class InterceptedCalls implements Inside.Body {
+        /** It writes through a mapping in a bind mount, and prints the errno of syncfs. */
+        private static final String PROGRAM = """
+                import ctypes, mmap, os, signal, sys
+                libc = ctypes.CDLL(None, use_errno=True)
+                os.chdir(sys.argv[1] + "/..")
+                os.makedirs("bound", exist_ok=True)
+                assert libc.mount(b"data", b"bound", None, 4096, None) == 0
+                file = os.open("bound/file", os.O_RDWR | os.O_CREAT)
+                os.ftruncate(file, 1)
+                memory = mmap.mmap(file, 1)
+                memory[:] = sys.argv[2].encode()
+                interval = float(sys.argv[3])
+                signal.signal(signal.SIGALRM, lambda *_: None)
+                signal.setitimer(signal.ITIMER_REAL, interval, interval)
+                failed = any(libc.syncfs(file) for _ in range(200 if interval else 1))
+                signal.setitimer(signal.ITIMER_REAL, 0)
+                print(ctypes.get_errno() if failed else 0)""";
+
+        @Override
+        public void run() throws Exception {
+            try (OneNode node = new OneNode("true")) {
+                if (!node.disk.seesSyncCalls()) {
+                    return;
+                }
+                DiskTrouble slow = DiskTrouble.parse("slow-fsync", List.of("1ms"));
+                DiskTrouble error = DiskTrouble.parse("disk-error", List.of("fsync"));
+                node.disk.impose(slow);
+                assertEquals("0", errno(node, "a", "0"));
+                assertEquals(1, node.disk.met(slow));
+                node.disk.lift(slow);
+                node.disk.impose(error);
+                assertEquals("5", errno(node, "b", "0"));
+                assertEquals(1, node.disk.met(error));
+                node.disk.lift(error);
+                node.disk.powerFailure();
+                assertEquals("a", Files.readString(node.data().resolve("file")));
+
+                assertEquals("0", errno(node, "c", "0"));
+                node.disk.powerFailure();
+                assertEquals("c", Files.readString(node.data().resolve("file")));
+
+                assertEquals("", node.disk.unsupportedCalls());
+                if (!errno(node, "d", "0.00005").equals("0")) {
+                    Await.until("the remark", () -> node.disk.unsupportedCalls().contains("amid signals"));
+                }
+            }
+        }
+
+        private static String errno(OneNode node, String letter, String secondsBetweenSignals) throws IOException {
+            return output(
+                    "unshare", "--mount", "python3", "-c", PROGRAM, "" + node.data(), letter, secondsBetweenSignals);
         }
     }
 

@@ -6,12 +6,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,9 +29,6 @@ public final class Content implements AutoCloseable {
     static final int PAGE_BYTES = 4096;
     private static final int SECTOR_BYTES = 512;
     private static final int RUN_PAGES = 64;
-
-    /** Reading a preallocated log of 64 MiB to its end would keep a node down for seconds. */
-    static final int SUMMED_BYTES = 4 << 20;
 
     private final Path file;
     private final FileChannel durable;
@@ -346,23 +340,11 @@ public final class Content implements AutoCloseable {
         return first < last ? new int[] {first, last} : null;
     }
 
-    /** The MD5 sum of the first {@link #SUMMED_BYTES}, as processes see them. */
-    public String checksum() throws IOException {
-        MessageDigest sum = md5();
-        ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
-        for (long at = 0; at < Math.min(size, SUMMED_BYTES); at += buffer.position()) {
-            read(at, buffer.clear());
-            sum.update(buffer.array(), 0, buffer.position());
-        }
-        return HexFormat.of().formatHex(sum.digest());
-    }
-
-    private static MessageDigest md5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has MD5", e);
-        }
+    /** The first bytes, as processes see them. */
+    public byte[] head(int mostBytes) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(size, mostBytes)];
+        read(0, ByteBuffer.wrap(bytes));
+        return bytes;
     }
 
     /** Moves the file, everything in it made durable, to a place of the host's own file system. */

@@ -42,6 +42,8 @@ public final class Inode {
     int subdirectories;
     /** How often the kernel has been told its number and has not forgotten it (FUSE_FORGET). */
     long lookups;
+    /** How often it is open for reading and writing, as it is while a shared mapping can change it. */
+    int mappable;
     /** Where it is, for globs and for people: its directory, and its name there. */
     long parent;
 

@@ -36,6 +36,7 @@ public final class Operations {
     private static final int NO_FLUSH = 1 << 5;
 
     private static final int WRITE_FROM_CACHE = 1;
+    private static final int O_RDWR = 2;
     private static final int O_DSYNC = 0x1000;
     private static final int WRITEBACK_PAGES = 16_384;
     private static final int MOST_NAME_BYTES = 255;
@@ -74,6 +75,10 @@ public final class Operations {
         if (refusal.unsupported != null) {
             unsupported.add(refusal.unsupported);
         }
+    }
+
+    void unsupported(String call) {
+        unsupported.add(call);
     }
 
     public String unsupportedCalls() {
@@ -158,11 +163,11 @@ public final class Operations {
             case 11 -> tree.removeDirectory(q.node(), q.name(0));
             case 12 -> tree.rename(q.node(), q.name(8), q.longNumber(0), q.nameAfter(8));
             case 13 -> link(q, r);
-            case 14 -> open(q, r);
+            case 14 -> open(inode(q.node()), q, r);
             case 15 -> read(q, r);
             case 16 -> write(q, r);
             case 17 -> statistics(r);
-            case 18, 38 -> {} // release, destroy
+            case 18 -> inode(q.node()).mappable -= (int) q.longNumber(0); // release
             case 21 -> inode(q.node()).attributes.set(q);
             case 22 -> inode(q.node()).attributes.get(q, r);
             case 23 -> inode(q.node()).attributes.list(q, r);
@@ -172,6 +177,7 @@ public final class Operations {
             case 28 -> readDirectory(q, r);
             case 29 -> listings.remove(q.longNumber(0));
             case 35, 51 -> create(q, r);
+            case 38 -> {} // destroy
             case 39 -> throw ioctl(q.number(12));
             case 43 -> allocate(q);
             case 45 -> renameMaybe(q);
@@ -244,8 +250,9 @@ public final class Operations {
     private void create(Request q, Reply r) throws Refusal, IOException {
         int mode = Inode.FILE | (q.number(4) & ~Inode.KIND);
         String name = room(q.name(16));
-        made(q, r, q.opcode() == 35 ? tree.create(q.node(), name, mode, null) : tree.unnamed(mode, null));
-        r.opened(0, KEEP_CACHE | NO_FLUSH);
+        Inode file = q.opcode() == 35 ? tree.create(q.node(), name, mode, null) : tree.unnamed(mode, null);
+        made(q, r, file);
+        open(file, q, r);
     }
 
     /** Type 'f' is that of file systems. Others, such as the question for a terminal, fail on any file. */
@@ -314,16 +321,20 @@ public final class Operations {
         r.attributesOnly(inode);
     }
 
-    /** The kernel may keep the bytes of a file from one opening to the next; those of the probe must come from here. */
-    private void open(Request q, Reply r) throws Refusal {
-        inode(q.node()).bytes();
-        r.opened(0, NO_FLUSH | (q.node() == PROBE ? DIRECT_IO : KEEP_CACHE));
+    /** A probe neither fills nor empties the page cache. The handle is what the release subtracts from {@code mappable}. */
+    private void open(Inode file, Request q, Reply r) throws Refusal {
+        file.bytes();
+        int handle = (q.number(0) & O_RDWR) == 0 ? 0 : 1;
+        file.mappable += handle;
+        r.opened(handle, NO_FLUSH | KEEP_CACHE | (file == probe || q.isProbe() ? DIRECT_IO : 0));
     }
 
     private void read(Request q, Reply r) throws Refusal, IOException {
-        troubles.reads++;
         Inode inode = inode(q.node());
-        failAtWill(inode, DiskTrouble.Operation.READ);
+        troubles.reads += q.isProbe() ? 0 : 1;
+        if (inode == probe || !q.isProbe()) {
+            failAtWill(inode, DiskTrouble.Operation.READ);
+        }
         ByteBuffer data = r.data();
         data.limit(data.position() + q.number(16));
         inode.bytes().read(q.longNumber(8), data);
@@ -331,7 +342,7 @@ public final class Operations {
     }
 
     private void write(Request q, Reply r) throws Refusal, IOException {
-        troubles.writes++;
+        troubles.writes += q.node() == PROBE ? 0 : 1;
         Inode inode = inode(q.node());
         Content content = inode.bytes();
         failAtWill(inode, DiskTrouble.Operation.WRITE);
@@ -381,7 +392,7 @@ public final class Operations {
 
     /** An fsync; {@link #makeDurable} is still to be done. */
     Inode fsync(Request q) throws Refusal {
-        troubles.fsyncs++;
+        troubles.fsyncs += q.node() == PROBE ? 0 : 1;
         Inode inode = inode(q.node());
         if (inode == probe) {
             probeArrivedNanos = System.nanoTime();

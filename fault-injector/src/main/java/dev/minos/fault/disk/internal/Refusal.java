@@ -3,19 +3,19 @@ package dev.minos.fault.disk.internal;
 import org.jspecify.annotations.Nullable;
 
 /** A request is answered with an error of the kernel's list (man 3 errno). */
-final class Refusal extends Exception {
+public final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
 
     static final int ENOENT = 2;
     static final int EINTR = 4;
-    static final int EIO = 5;
+    public static final int EIO = 5;
     static final int EEXIST = 17;
     static final int ENODEV = 19;
     static final int ENOTDIR = 20;
     static final int EISDIR = 21;
     static final int EINVAL = 22;
     static final int ENOTTY = 25;
-    static final int ENOSPC = 28;
+    public static final int ENOSPC = 28;
     static final int ERANGE = 34;
     static final int ENAMETOOLONG = 36;
     static final int ENOSYS = 38;

@@ -1,5 +1,6 @@
 package dev.minos.fault.disk.internal;
 
+import dev.minos.fault.linux.FileProbe;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,11 @@ final class Request {
     /** The thread that waits for the answer, as this process would call it; 0 when it cannot see it. */
     int thread() {
         return buffer.getInt(32);
+    }
+
+    /** Whether Minos itself makes the request, which must then leave no trace. */
+    boolean isProbe() {
+        return FileProbe.isProbing(thread());
     }
 
     /** A number of the request's own structure, by its offset there. */

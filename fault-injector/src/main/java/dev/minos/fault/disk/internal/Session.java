@@ -133,6 +133,11 @@ public final class Session {
         if (request.opcode() == INTERRUPT || operations.forgets(request)) {
             return false;
         }
+        if (request.opcode() == FSYNC && request.node() != Operations.PROBE && request.isProbe()) {
+            // Its only purpose was to make the kernel hand over the mapped pages.
+            reply.to(request.unique());
+            return true;
+        }
         BooleanSupplier isKilled = () -> isKilled(request.thread());
         operations.before(request, isKilled);
         reply.to(request.unique());

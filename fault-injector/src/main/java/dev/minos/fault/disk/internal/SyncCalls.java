@@ -1,20 +1,17 @@
 package dev.minos.fault.disk.internal;
 
-import dev.minos.fault.Disk;
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.linux.FileProbe;
 import dev.minos.fault.linux.SyncTrap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,104 +20,92 @@ import org.jspecify.annotations.Nullable;
  * process can have only one trap. Safe for use by many threads.
  */
 public final class SyncCalls {
-    /** By their real paths, which /proc shows. */
-    private static final Map<Path, Disk> DISKS = new ConcurrentHashMap<>();
+    private static final String INTERRUPTED =
+            "sync(2) or syncfs(2) amid signals (Minos intercepts both with seccomp, and a"
+                    + " signal interrupted one on some node; unlike on Linux, it then returns EINTR and syncs nothing, unless the"
+                    + " handler has SA_RESTART)";
+    private static final String ELSEWHERE =
+            "syncfs(2) on a file outside the data directory (Minos intercepts the call, and"
+                    + " that directory is a file system of its own)";
+
+    private static final Set<WholeDiskSync> DISKS = ConcurrentHashMap.newKeySet();
 
     private static @Nullable SyncTrap trap;
 
     private SyncCalls() {}
 
     /** False if the calls cannot be intercepted here. It applies to the processes that this one starts from now on. */
-    public static synchronized boolean deliverTo(Disk disk, Path realPath) {
+    public static synchronized boolean deliverTo(WholeDiskSync disk) {
         SyncTrap installed = trap == null ? SyncTrap.install() : null;
         if (installed != null) {
             trap = installed;
             Threads.start("minos-disk-sync", () -> serve(installed));
         }
-        DISKS.put(realPath, disk);
+        DISKS.add(disk);
         return trap != null;
     }
 
-    public static void forget(Disk disk) {
-        DISKS.values().remove(disk);
+    public static void forget(WholeDiskSync disk) {
+        DISKS.remove(disk);
     }
 
     /** Each call has a thread of its own, so that a slow disk delays no other. */
     private static void serve(SyncTrap source) {
         try {
-            SyncTrap.Call call = source.next();
+            SyncTrap.Call call = source.next(() -> DISKS.forEach(disk -> disk.unsupported(INTERRUPTED)));
             Threads.start("minos-disk-sync", () -> serve(source));
-            source.resume(call, sync(call));
+            source.resume(call, sync(source, call) || call.descriptor() == null ? 0 : Refusal.EIO);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Returns an errno, or 0. */
-    private static int sync(SyncTrap.Call call) {
-        List<Path> lineage = Stream.iterate(
-                        ProcessHandle.of(call.thread()), Optional::isPresent, at -> at.flatMap(ProcessHandle::parent))
-                .flatMap(Optional::stream)
-                .takeWhile(process -> process.pid() != ProcessHandle.current().pid())
-                .map(SyncCalls::directory)
-                .toList();
+    private static boolean sync(SyncTrap source, SyncTrap.Call call) {
+        boolean succeeded = true;
+        for (WholeDiskSync disk : call.descriptor() == null ? ofCaller(call) : ofDescriptor(call)) {
+            try {
+                succeeded &= disk.perform(source, call);
+            } catch (IOException | RuntimeException e) {
+                disk.unsupported("a sync(2) or syncfs(2) whose interception failed (" + e + ")");
+                succeeded = false;
+            }
+        }
+        return succeeded;
+    }
+
+    /** The device identifies the disk under any path, such as that of a bind mount. */
+    private static List<WholeDiskSync> ofDescriptor(SyncTrap.Call call) {
         try {
-            boolean failed = false;
-            for (Map.Entry<Path, Disk> disk : meant(call, lineage)) {
-                failed |= !flushMappings(disk.getKey(), lineage);
-                disk.getValue().sync();
+            long device = FileProbe.device(Path.of("/proc/" + call.thread() + "/fd/" + call.descriptor()));
+            List<WholeDiskSync> disks =
+                    DISKS.stream().filter(disk -> disk.device() == device).toList();
+            if (disks.isEmpty()) {
+                ofCaller(call).forEach(disk -> disk.unsupported(ELSEWHERE));
             }
-            return failed ? Refusal.EIO : 0;
-        } catch (IOException e) {
-            return Refusal.EIO;
+            return disks;
+        } catch (NoSuchFileException notOpen) {
+            return List.of();
+        } catch (IOException unreadable) {
+            return ofCaller(call);
         }
-    }
-
-    /** Only an fsync makes the kernel hand over mapped pages. DiskObserver says why another process calls it. */
-    private static boolean flushMappings(Path disk, List<Path> lineage) throws IOException {
-        Set<String> tried = Set.of();
-        while (true) {
-            Set<String> mapped = Stream.concat(
-                            lineage.stream(),
-                            ProcessHandle.current().descendants().map(SyncCalls::directory))
-                    .distinct()
-                    .flatMap(SyncCalls::mappedFiles)
-                    .filter(file -> file.startsWith(disk + "/"))
-                    .collect(Collectors.toSet());
-            if (mapped.isEmpty()
-                    || Commands.run(Commands.concat(List.of("sync"), List.copyOf(mapped)))
-                                    .code()
-                            == 0) {
-                return true;
-            }
-            // A file that was renamed or deleted meanwhile is no I/O error.
-            if (!tried.isEmpty() && mapped.containsAll(tried)) {
-                return false;
-            }
-            tried = mapped;
-        }
-    }
-
-    private static Path directory(ProcessHandle process) {
-        return Path.of("/proc/" + process.pid());
     }
 
     /**
      * Each node stands for a machine, so sync(2) spares the others' disks. A node's log and working directory lie beside
-     * its disk. If they do not identify the caller, all disks are synced, which cannot make a correct store fail.
+     * its disk. If they do not identify the caller, all disks are synced, which cannot make a correct store fail. A caller
+     * that has been killed syncs nothing.
      */
-    private static List<Map.Entry<Path, Disk>> meant(SyncTrap.Call call, List<Path> lineage) {
-        List<Map.Entry<Path, Disk>> all = List.copyOf(DISKS.entrySet());
-        if (call.descriptor() != null) {
-            Path file = Path.of("/proc/" + call.thread() + "/fd/" + call.descriptor());
-            return all.stream().filter(disk -> pointsInto(file, disk.getKey())).toList();
-        }
-        List<Map.Entry<Path, Disk>> own = all.stream()
-                .filter(disk -> lineage.stream()
-                        .flatMap(process -> Stream.of("fd/2", "cwd").map(process::resolve))
-                        .anyMatch(link -> pointsInto(link, disk.getKey().resolveSibling(""))))
+    private static List<WholeDiskSync> ofCaller(SyncTrap.Call call) {
+        List<Path> links = Stream.iterate(
+                        ProcessHandle.of(call.thread()), Optional::isPresent, at -> at.flatMap(ProcessHandle::parent))
+                .flatMap(Optional::stream)
+                .takeWhile(process -> process.pid() != ProcessHandle.current().pid())
+                .flatMap(process -> Stream.of("fd/2", "cwd").map(link -> Path.of("/proc/" + process.pid(), link)))
                 .toList();
-        return own.isEmpty() ? all : own;
+        List<WholeDiskSync> own = DISKS.stream()
+                .filter(disk -> links.stream().anyMatch(link -> pointsInto(link, disk.directory.resolveSibling(""))))
+                .toList();
+        return own.isEmpty() ? List.copyOf(DISKS) : own;
     }
 
     private static boolean pointsInto(Path link, Path directory) {
@@ -128,17 +113,6 @@ public final class SyncCalls {
             return Files.readSymbolicLink(link).startsWith(directory);
         } catch (IOException closed) {
             return false;
-        }
-    }
-
-    private static Stream<String> mappedFiles(Path process) {
-        try {
-            return new String(Files.readAllBytes(process.resolve("maps")), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.contains(" rw-s ") && !line.endsWith(" (deleted)"))
-                    .map(line -> line.substring(line.indexOf(" /") + 1));
-        } catch (IOException exited) {
-            return Stream.empty();
         }
     }
 }

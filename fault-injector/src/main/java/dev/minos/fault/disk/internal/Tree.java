@@ -251,6 +251,17 @@ public final class Tree {
         }
     }
 
+    /** Makes all bytes and names durable. */
+    public void sync() throws IOException {
+        for (Inode inode : all()) {
+            if (inode.content != null) {
+                inode.content.sync();
+            }
+        }
+        commit();
+        settle();
+    }
+
     /** An fsync of this file or directory. */
     void commit(Inode synced) throws IOException {
         for (Inode directory : tied.contains(synced) ? List.copyOf(tied) : List.of(synced)) {
@@ -315,6 +326,7 @@ public final class Tree {
         inodes.values().forEach(inode -> {
             inode.links = inode.isDirectory() ? 1 : 0;
             inode.lookups = 0;
+            inode.mappable = 0;
             inode.subdirectories = 0;
             inode.attributes.drop();
         });

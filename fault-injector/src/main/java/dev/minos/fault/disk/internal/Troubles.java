@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a disk, and how often it has shown. The disk's lock guards it. */
+/** What is wrong with a disk, and how often the node has met it. Probes are never counted. The disk's lock guards it. */
 public final class Troubles {
     private final List<DiskTrouble> inForce = new ArrayList<>();
     private final Random random;
+    /** Probes draw separately, so that they do not change which of the node's requests fail. */
+    private final Random probeRandom;
 
     long reads;
     long writes;
@@ -20,13 +22,13 @@ public final class Troubles {
     /** How many requests of others than the testbed's own looks have met each, by its line. */
     private final Map<String, Long> met = new HashMap<>();
 
-    private volatile boolean isSuspended;
     private long errors;
     private long full;
     private long slowed;
 
     public Troubles(long seed) {
         random = new Random(seed);
+        probeRandom = new Random(~seed);
     }
 
     public void add(DiskTrouble trouble) {
@@ -41,17 +43,8 @@ public final class Troubles {
         return List.copyOf(inForce);
     }
 
-    /** No request fails with EIO until {@link #resume}. Any thread may call both. */
-    public void suspend() {
-        isSuspended = true;
-    }
-
-    public void resume() {
-        isSuspended = false;
-    }
-
     boolean any() {
-        return !isSuspended && !inForce.isEmpty();
+        return !inForce.isEmpty();
     }
 
     /**
@@ -63,7 +56,7 @@ public final class Troubles {
         for (DiskTrouble trouble : inForce) {
             if (trouble instanceof DiskTrouble.Faulty error
                     && error.strikes(operation, path)
-                    && random.nextInt(100) < error.percent()) {
+                    && (path == null ? probeRandom : random).nextInt(100) < error.percent()) {
                 fails = true;
                 isMetBy(trouble, path == null);
             }
@@ -74,14 +67,14 @@ public final class Troubles {
                 isMetBy(trouble, path == null);
             }
         }
-        errors += fails ? 1 : 0;
+        errors += fails && path != null ? 1 : 0;
         return fails;
     }
 
     /** @param looking whether the testbed itself asks */
     void needRoom(boolean looking) throws Refusal {
         if (isFull()) {
-            full++;
+            full += looking ? 0 : 1;
             isMetBy(new DiskTrouble.Full(), looking);
             throw new Refusal(Refusal.ENOSPC);
         }
@@ -104,7 +97,7 @@ public final class Troubles {
                 isMetBy(trouble, looking);
             }
         }
-        slowed += delay.isZero() ? 0 : 1;
+        slowed += delay.isZero() || looking ? 0 : 1;
         return delay;
     }
 

@@ -1,0 +1,143 @@
+package dev.minos.fault.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.DiskTrouble;
+import dev.minos.fault.namespace.Inside;
+import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.testing.Await;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Executors;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.LifecycleContext;
+import net.jqwik.api.lifecycle.SkipExecutionHook;
+
+/** Verifying a disk fault changes nothing that a node can observe. */
+@AddLifecycleHook(ProbesIT.WithDisks.class)
+class ProbesIT {
+    public static final class WithDisks implements SkipExecutionHook {
+        @Override
+        public SkipResult shouldBeSkipped(LifecycleContext context) {
+            String obstacle = VolatileDisk.obstacle();
+            return obstacle == null ? SkipResult.doNotSkip() : SkipResult.skip(obstacle);
+        }
+    }
+
+    @Property(tries = 1, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    void probesChangeNeitherDurableBytesNorErrors(@ForAll long seed) throws Exception {
+        Inside.run(WithAndWithoutProbes.class, seed);
+    }
+
+    public static final class WithAndWithoutProbes implements Inside.Body {
+        private static final List<String> FILES = List.of("a", "b", "c");
+        private static final List<DiskTrouble> TROUBLES = List.of(
+                DiskTrouble.parse("disk-error", List.of("read")),
+                DiskTrouble.parse("disk-error", List.of("30%")),
+                DiskTrouble.parse("disk-error", List.of("fsync", "a", "50%")),
+                new DiskTrouble.Full(),
+                new DiskTrouble.SlowFsync(Duration.ofMillis(1)));
+
+        @Override
+        public void run() throws Exception {
+            List<String> plain = observations(false);
+            List<String> probed = observations(true);
+            for (int i = 0; i < plain.size(); i++) {
+                assertEquals(plain.get(i), probed.get(i), "observation " + i);
+            }
+        }
+
+        private static List<String> observations(boolean probes) throws IOException {
+            Random random = new Random(Inside.seed());
+            List<String> seen = new ArrayList<>();
+            try (OneNode node = new OneNode("true")) {
+                VolatileDisk disk = node.disk;
+                for (int round = 0; round < 30; round++) {
+                    DiskTrouble trouble = TROUBLES.get(random.nextInt(TROUBLES.size()));
+                    disk.impose(trouble);
+                    for (int i = 0; i < 12; i++) {
+                        if (probes && i % 4 == 0) {
+                            disk.look();
+                        }
+                        seen.add(call(node.data().resolve(FILES.get(random.nextInt(FILES.size()))), random));
+                    }
+                    seen.add("" + (round % 2 == 0 ? disk.powerFailure() : disk.tornPowerFailure(round)));
+                    assertTrue(!probes || disk.showsOnlyWhatIsDurable());
+                    disk.lift(trouble);
+                    assertNothingIsCached(disk);
+                    seen.add(trouble.line() + " hit " + disk.met(trouble));
+                }
+                for (String name : FILES) {
+                    Path file = node.data().resolve(name);
+                    seen.add(Files.exists(file) ? Files.readString(file) : "absent");
+                }
+                seen.add(disk.counters());
+                seen.add(disk.steps().listen(null).toString());
+            }
+            return seen;
+        }
+
+        private static void assertNothingIsCached(VolatileDisk disk) throws IOException {
+            disk.impose(TROUBLES.get(0));
+            for (String name : FILES) {
+                Path file = disk.directory().resolve(name);
+                if (Files.exists(file) && Files.size(file) > 0) {
+                    assertThrows(IOException.class, () -> Files.readString(file), name + " is cached");
+                }
+            }
+            disk.lift(TROUBLES.get(0));
+        }
+
+        /** The files stay within a page, because the order of the kernel's readahead requests varies. */
+        private static String call(Path path, Random random) {
+            try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+                file.seek(random.nextInt(40));
+                switch (random.nextInt(7)) {
+                    case 0, 1, 2 -> file.writeBytes("" + random.nextLong());
+                    case 3 -> file.getChannel().force(true);
+                    case 4 -> file.setLength(file.getFilePointer());
+                    default -> {
+                        return Files.readString(path);
+                    }
+                }
+                return "ok";
+            } catch (IOException e) {
+                return e.toString().replace(path.toString(), "");
+            }
+        }
+    }
+
+    @Example
+    void aProcessCanEndWhileItsProbeWaitsForItsOwnDisk() throws Exception {
+        Inside.run(EndsDuringProbe.class);
+    }
+
+    public static final class EndsDuringProbe implements Inside.Body {
+        @Override
+        public void run() throws Exception {
+            // This directory disappears with the process.
+            NamespaceTestbed.ownSharedMemory();
+            VolatileDisk disk = VolatileDisk.over(Path.of("/dev/shm/data"), Path.of("/dev/shm/store"), 1);
+            disk.impose(new DiskTrouble.SlowFsync(Duration.ofMinutes(1)));
+            var probe = Executors.newSingleThreadExecutor().submit(disk::look);
+            Await.until(
+                    "the delayed fsync",
+                    () -> Thread.getAllStackTraces().keySet().stream()
+                            .anyMatch(thread -> thread.getName().equals("minos-disk-late")));
+            Runtime.getRuntime().halt(probe.isDone() ? 1 : 0);
+        }
+    }
+}
