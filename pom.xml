@@ -48,29 +48,29 @@
 
     <ratis.version>3.3.0</ratis.version>
     <undertow.version>2.4.4.Final</undertow.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <jackson.version>2.22.4</jackson.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <httpcore.version>5.4.4</httpcore.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jna.version>5.19.1</jna.version>
-    <sshd.version>2.20.0</sshd.version>
+    <sshd.version>2.20.1</sshd.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jedis.version>7.5.3</jedis.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
     <zookeeper.version>3.9.7</zookeeper.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <commons-text.version>1.15.0</commons-text.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.20.0</commons-io.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <jspecify.version>1.0.1</jspecify.version>
     <uplot.version>1.6.30</uplot.version>
-    <byte-buddy.version>1.18.14</byte-buddy.version>
+    <byte-buddy.version>1.18.17</byte-buddy.version>
 
     <!-- Test JVMs of a module. Each loads and compiles the same classes, and .mvn/maven.config already runs three modules. -->
     <test.forks>1</test.forks>
@@ -85,14 +85,14 @@
     <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
     <!-- Browser needs Selenium. A module that has it sets this to "none". -->
     <test.support.excluded>**/testing/Browser.java</test.support.excluded>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <jmh.version>1.37</jmh.version>
     <pitest.version>1.30.0</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <selenium.version>4.38.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
 
     <knossos.version>0.3.15</knossos.version>
     <clojure.version>1.12.0</clojure.version>
@@ -118,7 +118,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>io.undertow</groupId><artifactId>undertow-core</artifactId><version>${undertow.version}</version></dependency>
       <!-- Undertow's own dependencies disagree on this one: the newest of the versions they ask for. -->
-      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.2.Final</version></dependency>
+      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.3.Final</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version>
