@@ -5,6 +5,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -54,6 +55,17 @@ public final class NoTls extends SSLContextSpi {
     @Override
     protected SSLSessionContext engineGetClientSessionContext() {
         throw unused();
+    }
+
+    /** The client of Java 27 reads the parameters when it is built. */
+    @Override
+    protected SSLParameters engineGetDefaultSSLParameters() {
+        return new SSLParameters(new String[0], new String[0]);
+    }
+
+    @Override
+    protected SSLParameters engineGetSupportedSSLParameters() {
+        return engineGetDefaultSSLParameters();
     }
 
     private static IllegalStateException unused() {
