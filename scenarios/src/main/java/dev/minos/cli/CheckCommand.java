@@ -279,9 +279,10 @@ public final class CheckCommand implements Callable<Integer> {
     /** A line for each scenario that was left out by a suite in or below the named directories. */
     private List<String> skipped(List<Path> files) throws IOException {
         Set<String> lines = new LinkedHashSet<>();
+        Set<Path> seen = new LinkedHashSet<>();
         for (Path file : files) {
             Path suite = file.getParent() == null ? null : file.getParent().getParent();
-            if (suite != null && paths.stream().anyMatch(suite::startsWith)) {
+            if (suite != null && seen.add(suite) && paths.stream().anyMatch(suite::startsWith)) {
                 RecordedRun.skippedIn(suite)
                         .forEach(one -> lines.add(AnomalyText.plain(one.getKey() + " skipped: " + one.getValue())));
             }
