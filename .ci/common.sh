@@ -31,7 +31,7 @@ install() {
   local sudo=
   [[ $(id -u) -eq 0 ]] || sudo=sudo
   local wanted=(openjdk-17-jdk-headless maven git procps iproute2 iptables uidmap chromium chromium-driver etcd-server python3-pysyncobj libfaketime openssh-server nftables openssl curl python3 shellcheck zsh groff-base
-    podman podman-compose runc netavark aardvark-dns flake8 mypy postgresql mariadb-server redis-server redis-sentinel zookeeper)
+    podman podman-compose runc netavark aardvark-dns flake8 mypy postgresql mariadb-server redis-server redis-sentinel zookeeper busybox rust-coreutils)
   $sudo apt-get update || return 1
   local package
   add() { DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y --no-install-recommends "$@"; }
