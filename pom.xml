@@ -79,6 +79,8 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- No full collections and short young ones: on a busy machine, a pause of a second deposes an embedded leader. -->
     <test.memory>-XX:+UseSerialGC -Xms1g -Xmx2g -Xmn96m -XX:MetaspaceSize=256m</test.memory>
+    <!-- Newer JVMs would warn without these options, and older ones ignore them. -->
+    <test.access>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-final-field-mutation=ALL-UNNAMED</test.access>
     <!-- The tag of @TakesLong, for Surefire and Failsafe. The profile "long" clears it. -->
     <excludedGroups>long</excludedGroups>
     <!-- Compiled into the tests of every module: Await, @TakesLong, and the seeds and trials of jqwik properties. -->
@@ -256,7 +258,7 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectOfflineLinks>false</detectOfflineLinks>
-            <additionalJOptions><option>-J-XX:+UseSerialGC</option><option>-J-XX:TieredStopAtLevel=1</option></additionalJOptions>
+            <additionalJOptions><option>-J-XX:+IgnoreUnrecognizedVMOptions</option><option>-J-XX:+UseSerialGC</option><option>-J-XX:TieredStopAtLevel=1</option></additionalJOptions>
           </configuration>
           <executions><execution><id>javadoc</id><phase>install</phase><goals><goal>jar</goal></goals></execution></executions>
         </plugin>
@@ -275,7 +277,7 @@
             <trimStackTrace>true</trimStackTrace>
             <forkCount>${test.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>${test.memory} ${test.jit}</argLine>
+            <argLine>${test.access} ${test.memory} ${test.jit}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -283,7 +285,7 @@
           <configuration>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>${test.memory} ${test.jit}</argLine>
+            <argLine>${test.access} ${test.memory} ${test.jit}</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>

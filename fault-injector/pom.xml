@@ -30,7 +30,7 @@
         <!-- These tests mostly wait, and the short-lived JVMs that they start inherit the options. -->
         <configuration>
           <forkCount>3</forkCount>
-          <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>${test.access} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
       </plugin>
     </plugins>

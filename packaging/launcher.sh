@@ -45,7 +45,7 @@ configure() {
   local euro=$'\xe2\x82\xac' IFS=:
   archives=$1
   shift
-  classpath="$*"
+  classpath="$*" jars=("$@")
   [[ -r $1 && -r ${!#} && $classpath == *scenarios-* ]] || refuse "jars are missing in ${1%/*}: build or unpack Minos again."
   jvm=
   if [[ $OSTYPE == linux* ]]; then jvm=$(exec stat -L -c %i-%Y "$java" 2>/dev/null) || true; fi
@@ -53,12 +53,16 @@ configure() {
   commands=$archives/commands-$jvm.jsa
   nodes=$archives/nodes-$jvm.jsa
   [[ -f $short || -f $commands ]] || require_java_17
-  common=(-XX:MaxRAMPercentage=50 -Xshare:auto -Xlog:disable -Xlog:all=error:stderr -Xlog:cds=off)
+  # Java releases add and remove options. The JVM's log is off because it calls an archive that does not fit an error.
+  common=(-XX:+IgnoreUnrecognizedVMOptions -XX:MaxRAMPercentage=50 -Xshare:auto -Xlog:disable)
+  # Newer JVMs would warn about JNA, RocksDB, Netty and AddressTracker.
+  native=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-final-field-mutation=ALL-UNNAMED)
+  inherited="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
   # The columns of a long history are arrays of many megabytes: they start where the collector does not copy them.
   serial=(-XX:+UseSerialGC -XX:PretenureSizeThreshold=1m)
   g1=(-XX:+UseG1GC)
   # With two collectors the JVM would fail with exit code 1.
-  if [[ "${MINOS_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ -XX:\+Use[[:alnum:]]+GC ]]; then
+  if [[ "${MINOS_JAVA_OPTS:-} $inherited" =~ -XX:\+Use[[:alnum:]]+GC ]]; then
     serial=() g1=()
   fi
   if [[ $OSTYPE == darwin* ]]; then return; fi # its paths are always UTF-8, and it may have no locale C.UTF-8
@@ -74,6 +78,7 @@ configure() {
 # is_missing ARCHIVE: whether to make it now. A file ARCHIVE.none records that this JVM cannot.
 is_missing() {
   [[ -n $jvm && ! -f $1 && ! -f $1.none && -w $archives ]] || return 1
+  if [[ $inherited == *[^\ ]* ]]; then require_start; fi # A mistake in these options must not be recorded.
   if [[ -t 2 && -z ${announced:-} ]]; then echo "minos: preparing a faster start (once) ..." >&2; fi
   announced=1
 }
@@ -99,8 +104,8 @@ make_short_archive() {
   work=$(mktemp -d "$archives/training.XXXXXX" 2>/dev/null) || return 0
   on_interrupt "$work"
   {
-    MINOS_HOME=$work "$java" -Xshare:off -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/classes" -cp "$classpath" \
-      dev.minos.cli.Rehearsal "$work" &&
+    MINOS_HOME=$work "$java" "${common[@]}" -Xshare:off -XX:TieredStopAtLevel=1 "-XX:DumpLoadedClassList=$work/classes" \
+      -cp "$classpath" dev.minos.cli.Rehearsal "$work" &&
       "$java" "${common[@]}" "${g1[@]}" -Xshare:dump "-XX:SharedClassListFile=$work/classes" \
         "-XX:SharedArchiveFile=$work/made" -cp "$classpath"
   } >>"$archives/archive.log" 2>&1 </dev/null || rm -f "$work/made"
@@ -110,7 +115,7 @@ make_short_archive() {
 
 # The archives of the other commands and of nodes.
 make_archives() {
-  local log=$archives/archive.log minos=("${common[@]}" "${serial[@]}" -cp "$classpath" dev.minos.cli.Main)
+  local log=$archives/archive.log minos=("${common[@]}" "${native[@]}" "${serial[@]}" -cp "$classpath" dev.minos.cli.Main)
   if is_missing "$commands"; then
     on_interrupt "$commands.$$"
     "$java" "-XX:ArchiveClassesAtExit=$commands.$$" "${minos[@]}" warm-up >>"$log" 2>&1 || true
@@ -172,31 +177,72 @@ tune_node() {
   done <"$list"
 }
 
-# try_options OPTION...: a JVM that rejects MINOS_JAVA_OPTS would fail with exit code 1, so new ones are tried first, after the
-# given options. Properties may hold secrets and agents must not start twice, so both are left out.
-try_options() {
-  local word complaint tried='' words=() record=$archives/options-$jvm
-  for word in ${MINOS_JAVA_OPTS:-}; do
-    case $word in -D* | -agent* | -javaagent* | -Xrun*) ;; *) words+=("$word") ;; esac
+# starts OPTION...: whether Minos starts with these options and the user's. Sets $complaint.
+starts() {
+  local code=0 stop=()
+  # A debugger would wait for its user in the trial too. A missing class loader ends the JVM just before that.
+  if [[ "${MINOS_JAVA_OPTS:-} $inherited" =~ (-agentlib:|-Xrun)jdwp ]]; then stop=(-Djava.system.class.loader=EndOfTrial); fi
+  # shellcheck disable=SC2086 # the options are words on purpose
+  complaint=$(exec "$java" "$@" ${MINOS_JAVA_OPTS:-} "${stop[@]}" -cp "$classpath${MINOS_CLASSPATH:+:$MINOS_CLASSPATH}" \
+    dev.minos.cli.Main --version 2>&1 </dev/null) || code=$?
+  case $code in 129 | 130 | 143) exit "$code" ;; esac
+  [[ $code == 0 || $complaint == *'Exception: EndOfTrial'* ]]
+}
+
+# Exits unless Minos starts without tuning. The JVM is strict here, so that a misspelled option of the user is reported.
+require_start() {
+  if starts -XX:+UnlockDiagnosticVMOptions; then return; fi
+  local name suspects=''
+  for name in MINOS_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do suspects+=${!name:+$name, }; done
+  refuse "Java cannot start Minos; check ${suspects}the memory limits and the jars in ${home:?}:
+$(sed '/^[[:space:]]/d; /Picked up /d' <<<"$complaint")"
+}
+
+# A JVM that cannot start exits with 1, and this shell is gone by then. So $tuning is tried first, and emptied if the JVM
+# rejects it. A success is recorded, and holds until the options, the resource limits, a jar or $archive change.
+try_start() {
+  local word file limits='' chosen='' known='' record=${jvm:+$archives/started-$jvm-${#tuning[@]}}
+  for word in ${MINOS_JAVA_OPTS:-} $inherited; do
+    case $word in
+      -Djava.security.* | -Djava.system.* | -Djava.nio.* | -Djava.home* | -Dsun.boot.* | -Dcom.sun.*) record='' ;;
+      -D*) ;; # Other properties do not affect the start, and may hold secrets.
+      -Xm[nsx]* | -Xss* | -XX:[+-]* | -XX:*=[0-9]*) chosen+=" $word" ;;
+      -agent* | -javaagent*) record='' ;;
+      *) chosen+=" $word" record='' ;; # It may depend on a file or a port.
+    esac
   done
-  if [[ -r $record ]]; then read -r tried <"$record" || true; fi
-  if [[ -z ${words[*]} || ${words[*]} == "$tried" ]]; then return; fi
-  complaint=$("$java" "$@" "${words[@]}" -version 2>&1 </dev/null) || refuse "Java rejects MINOS_JAVA_OPTS: $complaint"
-  if [[ -n $jvm ]]; then echo "${words[*]}" 2>/dev/null >"$record" || true; fi
+  if [[ -r /proc/self/limits ]]; then read -rd '' limits </proc/self/limits || true; fi
+  local state="${tuning[*]}$chosen $limits ${#classpath}"
+  if [[ -r $record ]]; then read -rd '' known <"$record" || true; fi
+  for file in "${jars[@]}" "$archive"; do
+    if [[ $file -nt $record ]]; then known=''; fi
+  done
+  if [[ $known == "$state" ]]; then return; fi
+  if [[ -n $chosen ]]; then require_start; fi
+  if starts "${tuning[@]}"; then
+    echo "$state" 2>/dev/null >"${record:-/dev/null}" || true
+  else
+    require_start
+    echo "minos: Java rejects Minos' tuning options, so it runs with the JVM's defaults." >&2
+    tuning=()
+  fi
 }
 
 # launch ARGUMENT...: replaces this shell with the command.
 launch() {
-  local main=dev.minos.cli.Main archive=$commands collector=("${serial[@]}") options=("-Dminos.node.archive=$nodes")
+  local main=dev.minos.cli.Main archive=$commands collector=("${serial[@]}") options=()
+  local properties=("-Dminos.node.archive=$nodes")
   if [[ ${1:-} =~ ^(--version|check|kv)$ ]]; then
     if [[ -f $short ]]; then archive=$short; fi
     # Moving the archive to a random address would take a third of the time. These commands listen on no port.
     options+=(-XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
     if [[ $1 != check ]]; then collector=("${g1[@]}") options+=(-XX:TieredStopAtLevel=1); fi
+    # With these options the JVM would not use the archived module graph.
+    if [[ $1 != kv || ! " $* " =~ \ (restore|lock|elect)\  ]]; then native=(); fi
   fi
   if [[ ${1:-} == node && ${2:-} != help && $OSTYPE == linux* ]]; then # straight to the node, which halves its start-up time
     main=dev.minos.kv.NodeMain
-    archive=$nodes
+    archive=$nodes native=()
     tune_node
     shift
   fi
@@ -211,11 +257,12 @@ launch() {
   if [[ ${1:-} =~ ^(run|replay|shrink)$ ]] && (($(nproc 2>/dev/null || echo 4) < 4)); then
     options+=(-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=2)
   fi
-  if [[ ${1:-} == bench ]]; then options+=("-Dminos.installation=${home:?}"); fi
+  if [[ ${1:-} == bench ]]; then properties+=("-Dminos.installation=${home:?}"); fi
   if [[ ${1:-} == check && " $* " != *" --bench"* ]]; then tune_check "${@:2}"; fi
-  if [[ -n ${MINOS_JAVA_OPTS:-} && $main == *.Main ]]; then try_options "${collector[@]}" "${options[@]}"; fi
   if [[ -f $archive ]]; then options+=("-XX:SharedArchiveFile=$archive"); fi
+  local tuning=("${common[@]}" "${native[@]}" "${collector[@]}" "${options[@]}")
+  try_start
 
   # shellcheck disable=SC2086 # the options are words on purpose
-  exec "$java" "${common[@]}" "${collector[@]}" "${options[@]}" ${MINOS_JAVA_OPTS:-} -cp "$classpath${MINOS_CLASSPATH:+:$MINOS_CLASSPATH}" "$main" "$@"
+  exec "$java" "${tuning[@]}" "${properties[@]}" ${MINOS_JAVA_OPTS:-} -cp "$classpath${MINOS_CLASSPATH:+:$MINOS_CLASSPATH}" "$main" "$@"
 }

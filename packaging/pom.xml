@@ -52,6 +52,7 @@
                 <argument>-Duser.timezone=UTC</argument>
                 <argument>-Duser.language=en</argument>
                 <argument>-Duser.country=US</argument>
+                <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>

@@ -31,7 +31,7 @@ command:
 files:
   jvm.options: |
     # Several small JVMs share a few cores.
-    -Xms512m -Xmx512m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData
+    -Xms512m -Xmx512m -XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData
     -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
     -Djdk.net.hosts.file=/etc/hosts -Djava.net.preferIPv4Stack=true -Dio.netty.tryReflectionSetAccessible=true
     -Dcassandra-foreground=yes -Dcassandra.approximate_time_precision_ms=20
@@ -85,10 +85,10 @@ setup:
       mkdir -p "$work"
       printf %s "$SOURCE" >"$work/Client.java"
       echo '<configuration><root level="OFF"/></configuration>' >"$work/logback.xml"
-      javac -J-XX:TieredStopAtLevel=1 -proc:none -d "$work" -cp "$libs/*" "$work/Client.java"
+      javac -J-XX:+IgnoreUnrecognizedVMOptions -J-XX:TieredStopAtLevel=1 -proc:none -d "$work" -cp "$libs/*" "$work/Client.java"
       mv -T "$work" "$classes"
     fi
-    exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file=/etc/hosts \
+    exec java -Xmx256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file=/etc/hosts \
       -cp "$classes:$libs/*" minos.Client "$@"
   - client
   - '{endpoints}'

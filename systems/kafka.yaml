@@ -22,7 +22,7 @@ requires:
 environment:
   # Several small JVMs share a few cores. An installation logs with Log4j, the download with slf4j-simple.
   FLAGS: >-
-    -Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file=/etc/hosts
+    -Xmx400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file=/etc/hosts
     -Dlog4j2.level=INFO -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS
 init: [sh, -c, &java 'exec java $FLAGS -cp "${KAFKA_HOME:-$HOME/.cache/minos/kafka}/libs/*" "$@"', java,
        kafka.tools.StorageTool, format, --cluster-id, AAAAAAAAAAAAAAAAAAAAZA, --config, server.properties]
@@ -64,10 +64,10 @@ setup:
       trap 'rm -rf "$work"' EXIT
       mkdir -p "$work"
       printf %s "$SOURCE" >"$work/Client.java"
-      javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$libs/*" "$work/Client.java"
+      javac -J-XX:+IgnoreUnrecognizedVMOptions -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$libs/*" "$work/Client.java"
       mv -T "$work" "$classes"
     fi
-    exec java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file="${MINOS_HOSTS:-/etc/hosts}" \
+    exec java -Xmx256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.net.hosts.file="${MINOS_HOSTS:-/etc/hosts}" \
       -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$classes:$libs/*" Client "$@"
   - client
   - '{endpoints}'

@@ -14,6 +14,7 @@ command:
   - java
   # Several small JVMs share a few cores.
   - -Xmx192m
+  - -XX:+IgnoreUnrecognizedVMOptions
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -XX:-UsePerfData
@@ -62,10 +63,10 @@ operations:
   demote-follower:
     at: follower
     compose: false
-    command: &demote [java, -XX:TieredStopAtLevel=1, -cp, /usr/share/java/zookeeper.jar, org.apache.zookeeper.ZooKeeperMain,
+    command: &demote [java, -XX:+IgnoreUnrecognizedVMOptions, -XX:TieredStopAtLevel=1, -cp, /usr/share/java/zookeeper.jar, org.apache.zookeeper.ZooKeeperMain,
       -server, '{leader-client}', reconfig, -add, 'server.{number}={host}:{quorum-port}:{election-port}:observer;{client}']
     undo: &promote
-      command: [java, -XX:TieredStopAtLevel=1, -cp, /usr/share/java/zookeeper.jar, org.apache.zookeeper.ZooKeeperMain,
+      command: [java, -XX:+IgnoreUnrecognizedVMOptions, -XX:TieredStopAtLevel=1, -cp, /usr/share/java/zookeeper.jar, org.apache.zookeeper.ZooKeeperMain,
         -server, '{leader-client}', reconfig, -add, 'server.{number}={host}:{quorum-port}:{election-port}:participant;{client}']
   demote-leader: {at: leader, compose: false, command: *demote, new-leader: true, undo: *promote}
 

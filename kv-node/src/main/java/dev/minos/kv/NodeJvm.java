@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The flags of a JVM that runs a node: small, and quick to start. With a class archive a node starts in half the time;
@@ -62,7 +63,8 @@ public final class NodeJvm {
                     .toList()) {
                 List<String> words = List.of(line.split(" ", -1));
                 boolean applies = switch (words.get(0)) {
-                    case "always", "collector" -> true;
+                    case "always" -> true;
+                    case "collector" -> !inheritsCollector();
                     case "huge-pages" -> hasHugePages();
                     case "java-25" -> HAS_AOT_CACHE;
                     default -> List.of(uses).contains(words.get(0));
@@ -75,6 +77,12 @@ public final class NodeJvm {
             throw new UncheckedIOException(e);
         }
         return flags;
+    }
+
+    /** A node inherits these variables, and a JVM with two collectors does not start. */
+    private static boolean inheritsCollector() {
+        return Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .anyMatch(name -> System.getenv().getOrDefault(name, "").matches("(?s).*-XX:\\+Use\\w+GC\\b.*"));
     }
 
     private static boolean hasHugePages() {

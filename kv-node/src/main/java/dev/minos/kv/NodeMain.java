@@ -203,8 +203,13 @@ public final class NodeMain implements Callable<Integer> {
     private CommandLine.Model.@Nullable CommandSpec spec;
 
     public static void main(String[] args) {
-        NodeProcess.configure();
-        System.exit(execute(commandLine(), args));
+        try {
+            NodeProcess.configure();
+            System.exit(execute(commandLine(), args));
+        } catch (LinkageError e) {
+            System.err.println("minos: Java cannot start the node; check its jars: " + e);
+            System.exit(3); // The launcher has the same code for this.
+        }
     }
 
     /** The names of the flags that a file may set, without their dashes. */

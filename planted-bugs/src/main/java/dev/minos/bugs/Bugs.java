@@ -88,6 +88,7 @@ public final class Bugs {
     public static List<String> minosCommand() {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UseSerialGC",
                 // As the launcher does: the optimizing compiler would take a core from the nodes.
                 "-XX:TieredStopAtLevel=1",

@@ -46,6 +46,16 @@ public final class Main implements Runnable {
     }
 
     public static void main(String[] arguments) {
+        try {
+            executeAndExit(arguments);
+        } catch (LinkageError | VirtualMachineError e) {
+            // Failure may be among the classes that cannot be loaded.
+            System.err.println("minos: Java cannot start Minos; check its jars and memory: " + e);
+            System.exit(ExitCode.TESTBED);
+        }
+    }
+
+    private static void executeAndExit(String[] arguments) {
         // Numbers are read by programs, too.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);

@@ -5,13 +5,16 @@ import static dev.minos.cli.SimulatedMac.TREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.cli.Shell.Said;
+import dev.minos.fault.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Both launchers on a {@link SimulatedMac}. */
+/** Both launchers on a {@link SimulatedMac}, and in its directories with the tools of Linux. */
 final class LauncherIT {
     private static final List<List<String>> COMMANDS = List.of(
             List.of(),
@@ -129,6 +132,87 @@ final class LauncherIT {
         Said refusal = mac.run(ARCHIVE, java, "run");
         assertSaid(3, "'minos run' needs Linux", refusal);
         assertEquals(1, refusal.text().lines().count(), refusal.text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JAVA_TOOL_OPTIONS=-XX:+Misspelled",
+                "JDK_JAVA_OPTIONS=--add-modules=none",
+                "_JAVA_OPTIONS=-Xmx1k",
+                "MINOS_JAVA_OPTS=-javaagent:none.jar",
+                "MINOS_JAVA_OPTS=-agentlib:jdwp=none",
+                "MINOS_JAVA_OPTS=-Djava.system.class.loader=None",
+                "MINOS_CLASSPATH=none.jar"
+            })
+    void aJvmThatCannotStartIsAFailureOfTheTestbed(String setting) throws Exception {
+        Map<String, String> variables = new HashMap<>(realJava(""));
+        variables.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+
+        assertSaid(3, "Java cannot start Minos", mac.run(ARCHIVE, variables, "check", "my history.edn"));
+    }
+
+    @Test
+    void aJavaThatRejectsTuningRunsWithoutIt() throws Exception {
+        mac.write("my jdk/bin/java", "#!/bin/sh\ncase $* in *-XX:+Use*) exit 1;; esac; printf '[%s]' \"$@\"");
+
+        for (List<String> words : COMMANDS) {
+            assertSaid(
+                    0, "Main]", mac.run(ARCHIVE, Map.of("JAVA_HOME", root + "/my jdk"), words.toArray(String[]::new)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GNU", "coreutils", "busybox"})
+    void withAnyToolsOfLinuxJavaStartsOnceUntilAJarChanges(String tools) throws Exception {
+        Map<String, String> linux = linux(tools);
+        mac.write(
+                "my jdk/bin/java",
+                "#!/bin/sh\ncase $* in *warm-up*) exit 1;; esac\n"
+                        + "echo start >>starts; [ ! -f damaged ] && printf '[%s]' \"$@\"");
+        for (String list : List.of("my programs/lib", "source tree/kv-node/src/main/resources/dev/minos/kv")) {
+            mac.write(list + "/jvm-flags", "always -Xmx99m\n");
+        }
+
+        for (String launcher : List.of(TREE, ARCHIVE)) {
+            assertSaid(0, "Main]", mac.run(launcher, linux, "--version"));
+            for (List<String> words : COMMANDS) {
+                assertSaid(0, "Main]", mac.run(launcher, linux, words.toArray(String[]::new)));
+                Files.delete(root.resolve("starts"));
+                Said again = mac.run(launcher, linux, words.toArray(String[]::new));
+
+                assertTrue(again.text().startsWith("[-XX:+IgnoreUnrecognizedVMOptions]"), again.text());
+                assertEquals("start\n", Files.readString(root.resolve("starts")), launcher + words);
+            }
+        }
+
+        assertSaid(0, "Main]", mac.run(TREE, linux));
+        mac.write("damaged", "");
+        Files.setLastModifiedTime(
+                root.resolve("source tree/scenarios/target/lib/checker-1.jar"),
+                FileTime.from(Instant.now().plusSeconds(2)));
+        assertSaid(3, "Java cannot start Minos", mac.run(TREE, linux));
+    }
+
+    /** The Rust coreutils and BusyBox are each one program, whose first argument names the tool. */
+    private Map<String, String> linux(String tools) throws IOException, InterruptedException {
+        mac.link("linux/mvn", "../bin/mvn");
+        if (!tools.equals("GNU")) {
+            assumeTrue(Tools.find(tools).isPresent(), "the program " + tools + " is not installed");
+            String program = Tools.find(tools).orElseThrow().toString();
+            mac.write("list", program + " --list || " + program + " --help");
+            List<String> offered = List.of(mac.run("list", Map.of()).text().split("[\\s,]+"));
+            assertTrue(offered.contains("stat"), offered::toString);
+            for (String tool :
+                    "cat cksum find flock grep md5sum mkdir mktemp mv nproc readlink rm sed sh stat tail touch"
+                            .split(" ", -1)) {
+                if (offered.contains(tool)) {
+                    mac.write("linux/" + tool, "#!/bin/sh\nexec " + program + " " + tool + " \"$@\"");
+                }
+            }
+        }
+        String others = tools.equals("busybox") ? "" : ":" + System.getenv("PATH");
+        return Map.of("PATH", root + "/linux" + others, "BASH_ENV", "", "JAVA_HOME", root + "/my jdk");
     }
 
     private static Map<String, String> realJava(String options) {

@@ -51,6 +51,8 @@ public final class NamespaceTestbed {
     private static final List<String> REAPER =
             List.of("/bin/sh", "-c", "trap : HUP INT QUIT TERM; \"$@\"; exit $?", "minos-init");
 
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+
     private NamespaceTestbed() {}
 
     /** Whether this program has been started by {@link #relaunch}. */
@@ -89,9 +91,13 @@ public final class NamespaceTestbed {
     /**
      * Relaunches this program inside the namespaces, waits for it and returns its exit code. A terminating signal is
      * forwarded; this program then exits with the inner one's exit code.
+     *
+     * @throws IOException also if the inner JVM cannot start
      */
     public static int relaunch(Class<?> main, List<String> arguments) throws IOException {
         ProcessBuilder builder = builder(main, arguments).inheritIO();
+        Path marker = Files.createTempFile("minos-starting", "");
+        builder.environment().put(InnerMain.MARKER, marker.toString());
         // The JVM runs its hooks at the same time: one of the guard's own would kill what is just being asked to end.
         try (ProcessGuard guard = ProcessGuard.startUnhooked()) {
             Process inner = guard.start(builder);
@@ -99,7 +105,12 @@ public final class NamespaceTestbed {
             Runtime.getRuntime().addShutdownHook(hook);
             int code = awaitEnd(inner);
             Threads.removeHook(hook);
+            if (code == 1 && Files.exists(marker)) {
+                throw new IOException("Java could not start Minos inside its namespaces.");
+            }
             return code;
+        } finally {
+            Files.deleteIfExists(marker);
         }
     }
 
@@ -134,9 +145,12 @@ public final class NamespaceTestbed {
             }
         }
         // Every testbed is process 2 inside: two would share that file, and the JVM says so on standard output.
-        command.add("-XX:-UsePerfData");
-        command.add("--enable-native-access=ALL-UNNAMED");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:-UsePerfData"));
+        if (!command.contains(NATIVE_ACCESS)) {
+            command.add(NATIVE_ACCESS);
+        }
+        command.addAll(
+                List.of("-cp", System.getProperty("java.class.path"), InnerMain.class.getName(), main.getName()));
         command.addAll(arguments);
         return List.copyOf(command);
     }

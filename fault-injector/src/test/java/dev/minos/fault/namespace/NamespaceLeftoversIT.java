@@ -1,6 +1,7 @@
 package dev.minos.fault.namespace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.testing.Await;
@@ -60,6 +61,19 @@ class NamespaceLeftoversIT {
                 NamespaceTestbed.builder(Inside.class, List.of()).command().contains("--pid"),
                 "the kernel allows no process namespace");
         Inside.run(Orphan.class);
+    }
+
+    @Test
+    void onlyAProgramThatHasStartedReturnsExitCodeOne() throws Exception {
+        Inside.assumePossible();
+        assertEquals(1, NamespaceTestbed.relaunch(Exiting.class, List.of("1")));
+        assertThrows(IOException.class, () -> NamespaceTestbed.relaunch(Object.class, List.of()));
+    }
+
+    static final class Exiting {
+        public static void main(String[] arguments) {
+            System.exit(Integer.parseInt(arguments[0]));
+        }
     }
 
     static final class Orphan implements Inside.Body {
