@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Faults on hosts behind real sshds, each in a network namespace of its own; what they do is seen from outside. */
 @Timeout(300)
@@ -124,9 +126,11 @@ class RemoteHostsIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(Toolset.class)
     @TakesLong
-    void faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection() throws Exception {
+    void faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection(Toolset tools) throws Exception {
+        tools.linkInto(directory.resolve("bin"));
         String obstacle = Hosts.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));
         try (Hosts hosts = Hosts.start(directory, 3)) {
@@ -162,6 +166,7 @@ class RemoteHostsIT {
             }
             assertEquals("", hosts.inside(1, "nft list tables"));
             assertEquals("", hosts.inside(3, "nft list tables"));
+            hosts.removeFakes(); // JUnit would print a warning for each link.
         }
     }
 

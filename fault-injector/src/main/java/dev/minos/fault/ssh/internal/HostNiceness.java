@@ -22,7 +22,7 @@ public final class HostNiceness implements Limit {
 
     /** Whether niceness can be taken back there, which takes a privilege; tried on a shell of its own. */
     public static @Nullable String obstacle(SshConnection ssh) throws IOException {
-        return ssh.execute("sh -c 'renice -n 1 -p $$ && renice -n 0 -p $$'").code() == 0
+        return ssh.execute("sh -c 'renice 1 -p $$ && renice 0 -p $$'").code() == 0
                 ? null
                 : "user " + ssh.host().user()
                         + " cannot reset niceness, or renice is missing: log in as root, apt-get install util-linux";
@@ -42,7 +42,8 @@ public final class HostNiceness implements Limit {
 
     /** One that has ended meanwhile is left alone. */
     private void renice(int wanted) throws IOException {
-        String ignored = ssh.run("renice -n " + wanted + " -g " + group + " || ! kill -0 " + pid);
+        // With -n, BusyBox would add the number to the current niceness.
+        String ignored = ssh.run("renice " + wanted + " -g " + group + " || ! kill -0 " + pid);
     }
 
     @Override
