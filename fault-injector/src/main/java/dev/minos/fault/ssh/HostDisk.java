@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Disks with fault injection on a host. The program that serves them is copied there. */
 public final class HostDisk {
     private static final Duration START = Duration.ofSeconds(30);
-    private static final String JAVA = "${JAVA_HOME:+$JAVA_HOME/bin/}java";
+    private static final String JAVA = "${JAVA_HOME:+$JAVA_HOME/bin/}java -XX:+IgnoreUnrecognizedVMOptions";
     /** The oldest Java whose classes it can be. */
     private static final int RELEASE = 17;
 
