@@ -77,7 +77,3 @@ errors:
 
 log:
   crash: ['got signal (6|7|11) ', 'Assertion (failure|.* failed)']
-  allow:
-    - line: 'got signal 6 '
-      faults: [disk-error, disk-full]
-      because: InnoDB aborts on purpose when it cannot write or sync a file; a failed assertion still counts

@@ -246,8 +246,3 @@ write-modes:
 
 log:
   crash: ['"s":"F"']
-  allow:
-    # The assertion for a panic of WiredTiger, and the lines that follow any abort.
-    - line: '"msgid":50853,|aborting after fassert|"Writing fatal message".*"message":"(Got signal: 6 |\\n")'
-      faults: [disk-error, disk-full]
-      because: WiredTiger panics on purpose when it cannot write its files; any other fatal assertion still counts

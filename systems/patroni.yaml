@@ -160,7 +160,3 @@ operations:
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
-  allow:
-    - line: 'was terminated by signal 6\b'
-      faults: [disk-error, disk-full]
-      because: PostgreSQL aborts on purpose when it cannot write its log; a PANIC for any other reason still counts

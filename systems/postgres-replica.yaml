@@ -82,10 +82,6 @@ requests:
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
-  allow:
-    - line: 'was terminated by signal 6\b'
-      faults: [disk-error, disk-full]
-      because: PostgreSQL aborts on purpose when it cannot write its log; a PANIC for any other reason still counts
 
 # A durable commit also flushes earlier asynchronous ones, so a crash loses few of those, and often none.
 write-modes:

@@ -73,8 +73,8 @@ final class ArchitectureTest {
             // Nodes in containers, whose links are filtered as those of hosts are.
             "system.internal.compose",
             "fault.ssh.internal.Shell",
-            // Restarts, which must not race with those of faults.
-            "fault.internal.effect.KilledNodes",
+            // The record of each process, and the supervisor.
+            "fault.internal.life",
             // The table of faults.
             "fault.internal.kind",
             // Readers of formats.

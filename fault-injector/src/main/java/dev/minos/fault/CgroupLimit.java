@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.Cgroup;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class CgroupLimit implements Limit {
     private final Cgroups.Controller controller;
     private final Cgroups groups;
     private @Nullable Cgroup group;
+    private ProcessLog.@Nullable Exposure exposure;
 
     /** @param groups those of the process's machine */
     public CgroupLimit(NodeProcess process, Scarcity scarcity, Cgroups groups) {
@@ -30,7 +32,7 @@ public final class CgroupLimit implements Limit {
             made.limitCpu(cpu.percent());
         } else if (scarcity instanceof Scarcity.Memory memory) {
             made.limitMemory(memory.megabytes() * MEGABYTE);
-            process.foreseeEnd();
+            exposure = process.lives().expose("memory", ProcessLog.ErrorCount.UNSEEN);
         }
         for (long pid : process.family()) {
             try {
@@ -50,6 +52,9 @@ public final class CgroupLimit implements Limit {
         if (made != null) {
             made.remove();
             group = null;
+        }
+        if (exposure != null) {
+            exposure.close();
         }
         if (scarcity instanceof Scarcity.Memory && process.endedByItself()) {
             process.start();

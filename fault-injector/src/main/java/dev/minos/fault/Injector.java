@@ -1,7 +1,10 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.effect.JointEvidence;
+import dev.minos.fault.internal.effect.KilledNodes;
 import dev.minos.fault.internal.effect.SupersededException;
 import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.life.Supervisor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -33,6 +36,7 @@ public final class Injector implements AutoCloseable {
 
     private final Cluster cluster;
     private final FaultLog log;
+    private final Supervisor supervisor;
     private final Random random;
     private final AtomicInteger ids = new AtomicInteger();
     private final List<Injection> open = new CopyOnWriteArrayList<>();
@@ -43,6 +47,12 @@ public final class Injector implements AutoCloseable {
 
     /** The seed determines the random choices, such as the node for "one" and the halves of a partition. */
     public Injector(Cluster cluster, FaultLog log, long seed) {
+        this(cluster, log, seed, new Supervisor(cluster));
+    }
+
+    /** The same for a cluster that has a supervisor. Not API. */
+    public Injector(Cluster cluster, FaultLog log, long seed, Supervisor supervisor) {
+        this.supervisor = supervisor;
         this.cluster = cluster;
         this.log = log;
         this.random = new Random(seed);
@@ -81,6 +91,9 @@ public final class Injector implements AutoCloseable {
      * @param struck runs when the fault is in place, before it is verified
      */
     Injection inject(Fault intent, Random chance, List<String> named, FaultLog.@Nullable Armed armed, Runnable struck) {
+        if (armed == null) {
+            supervisor.catchUp();
+        }
         int id = ids.incrementAndGet();
         Fault fault = intent;
         String problem = Services.problem(intent, cluster.services());
@@ -89,7 +102,9 @@ public final class Injector implements AutoCloseable {
                 throw new CannotInjectException("it " + problem);
             }
             fault = intent.resolve(scope(chance, named));
-            return install(new Attempt(id, intent.line(), fault.line(), cluster.effect(fault), armed), struck);
+            Effect effect = cluster.effect(fault);
+            supervisor.hold(fault, effect);
+            return install(new Attempt(id, intent.line(), fault.line(), effect, armed), struck);
         } catch (CannotInjectException e) {
             return skipped(id, intent, fault, String.valueOf(e.getMessage()), armed);
         }
@@ -203,8 +218,10 @@ public final class Injector implements AutoCloseable {
         try {
             effect.undo();
             undone = true;
+            List<String> restarted = supervisor.release(effect);
             nanos = log.nanos();
-            evidence = effect.undone();
+            evidence = JointEvidence.of(
+                    effect.undone(), new KilledNodes(cluster, restarted).told(effect, supervisor.deadline()));
             if (!evidence.proven()) {
                 phase = FaultLog.Phase.FAILED;
                 reason = "healing could not be verified";
@@ -256,9 +273,10 @@ public final class Injector implements AutoCloseable {
         return new Injection(this, entry, null);
     }
 
-    private static boolean undo(Effect effect) {
+    private boolean undo(Effect effect) {
         try {
             effect.undo();
+            supervisor.release(effect);
             return true;
         } catch (IOException | RuntimeException e) {
             // The failure that led here is the one to tell.

@@ -1,5 +1,8 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.LocalClock;
 import java.io.File;
 import java.io.IOException;
@@ -30,11 +33,8 @@ public final class LocalProcess implements NodeProcess {
     private @Nullable Process process;
     private @Nullable Process strober;
     private boolean paused;
-    private boolean damaged;
-    /** The last process whose end was asked for or foreseen, -1 before the first. */
-    private volatile long endedPid = -1;
-    /** Of the last process that was ended from here. */
-    private long killedPid = -1;
+    private final ProcessLog lives;
+    private volatile ProcessLog.Life life;
 
     /** {@code onExit} is called for every exit, on a JDK thread. */
     public LocalProcess(Spec spec, ProcessGuard guard, Consumer<Exit> onExit) {
@@ -46,6 +46,8 @@ public final class LocalProcess implements NodeProcess {
         this.guard = guard;
         this.onExit = onExit;
         this.onStart = onStart;
+        this.lives = new ProcessLog(spec.log());
+        this.life = lives.new Life();
     }
 
     /** A node whose stdin and stdout are pipes, which {@code onStart} takes at each start. Only stderr goes to the log. */
@@ -109,15 +111,14 @@ public final class LocalProcess implements NodeProcess {
         }
         builder.environment().putAll(spec.environment());
         paused = false;
+        ProcessLog.Life next = life.next(exitCode());
         Process started = start(builder);
         process = started;
-        if (damaged) {
-            endedPid = started.pid();
-        }
+        life = next;
         if (onStart != null) {
             onStart.accept(started);
         }
-        started.onExit().thenAccept(this::exited);
+        started.onExit().thenAccept(ended -> exited(ended, next));
     }
 
     private Process start(ProcessBuilder builder) throws IOException {
@@ -128,14 +129,15 @@ public final class LocalProcess implements NodeProcess {
         }
     }
 
-    private void exited(Process ended) {
+    private void exited(Process ended, ProcessLog.Life its) {
+        boolean asked = its.exited(ended.exitValue());
         try {
             LocalClock.sweep(ended.pid());
             guard.forget(ended.pid());
         } catch (IOException e) {
             // The guard has ended before its charge: it has killed it.
         }
-        onExit.accept(new Exit(name(), ended.pid(), ended.exitValue(), ended.pid() == endedPid));
+        onExit.accept(new Exit(name(), ended.pid(), ended.exitValue(), asked));
     }
 
     @Override
@@ -144,8 +146,7 @@ public final class LocalProcess implements NodeProcess {
         if (running == null || !running.isAlive()) {
             return;
         }
-        endedPid = running.pid();
-        killedPid = running.pid();
+        life.signal(Kind.SIGKILL);
         stopStrober();
         List<ProcessHandle> family = frozenFamily(running);
         // Process.destroy also closes stdin, and would wait for a writer that a full pipe has blocked.
@@ -179,8 +180,7 @@ public final class LocalProcess implements NodeProcess {
     @Override
     public synchronized int stop(Duration patience) throws IOException {
         Process running = running();
-        endedPid = running.pid();
-        killedPid = running.pid();
+        life.signal(Kind.SIGTERM);
         if (isStrobed()) {
             endStrobe();
         }
@@ -294,30 +294,33 @@ public final class LocalProcess implements NodeProcess {
     }
 
     @Override
-    public synchronized void foreseeEnd() {
-        if (process != null) {
-            endedPid = process.pid();
-        }
+    public ProcessLog lives() {
+        return lives;
     }
 
     @Override
-    public synchronized void damaged(boolean now) {
-        damaged = now;
+    public void foreseeEnd() {
+        lives.requestExit(ProcessEvent.ANY_CODE);
     }
 
     @Override
-    public synchronized boolean isDamaged() {
-        return damaged;
+    public void damaged(boolean now) {
+        lives.damaged(now);
     }
 
     @Override
-    public synchronized boolean wasEnded() {
-        return process != null && process.pid() == endedPid;
+    public boolean isDamaged() {
+        return lives.isDamaged();
+    }
+
+    @Override
+    public boolean wasEnded() {
+        return life.wasEnded();
     }
 
     @Override
     public synchronized boolean endedByItself() {
-        return process != null && !process.isAlive() && process.pid() != killedPid;
+        return process != null && !process.isAlive() && !life.isSignalled();
     }
 
     @Override

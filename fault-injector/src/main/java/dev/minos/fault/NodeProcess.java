@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.support.Names;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,12 +31,17 @@ public interface NodeProcess extends AutoCloseable {
         }
     }
 
-    /** An exit of the process; {@code asked} if the testbed terminated it or expected the exit. */
+    /** An exit of the process; {@code asked} if it was requested or a fault excuses it, so that it is no crash. */
     record Exit(String node, long pid, int code, boolean asked) {}
 
     String name();
 
     Path log();
+
+    /** The record of the node's processes. Not API. */
+    default ProcessLog lives() {
+        return ProcessLog.ofForeign(this);
+    }
 
     /** Starts the process; it returns once the process exists, not once it serves. */
     void start() throws IOException;
@@ -77,7 +83,7 @@ public interface NodeProcess extends AutoCloseable {
     /** Whether the kernel lets it run. On a busy machine it may take long to respond again. */
     boolean mayRun();
 
-    /** Marks the coming exit of the current process as expected. */
+    /** Marks the coming exit of the current process as requested. An abort or a segmentation fault is still a crash. */
     void foreseeEnd();
 
     /**

@@ -128,9 +128,9 @@ public final class SuiteRun {
                 && ReusePolicy.canShare(scenarios.get(index), scenarios.get(index + 1));
     }
 
-    /** Keeps the previous scenario's cluster only if it is still healthy. */
+    /** Keeps the previous scenario's cluster if it is still healthy, or has a crash that no scenario has reported. */
     private void chooseCluster(Scenario scenario, boolean sharesWithNext) {
-        String problem = shared == null || interrupted ? null : shared.problem();
+        String problem = shared == null || interrupted || shared.hasUnjudgedFailure() ? null : shared.problem();
         if (problem != null) {
             setup.display().out().printf("%-16s starts a fresh cluster: %s%n", scenario.name(), problem);
             stopSharedCluster();

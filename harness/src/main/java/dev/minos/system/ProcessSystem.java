@@ -74,12 +74,14 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     protected final void prepare(String node, List<String> command, Map<String, String> environment)
             throws IOException {
         Files.createDirectories(home(node));
-        processes.put(node, newProcess(node, command, environment, this::ended));
+        prepare(node, onExit -> newProcess(node, command, environment, onExit));
     }
 
     /** The same for a node that is more than one command; the function gets the listener for the node's exits. */
     protected final void prepare(String node, Function<Consumer<NodeProcess.Exit>, NodeProcess> process) {
-        processes.put(node, process.apply(this::ended));
+        NodeProcess made = process.apply(this::ended);
+        made.lives().joinsWhile(() -> isJoining(node));
+        processes.put(node, made);
     }
 
     /** A process with a node's directory, log, network and clock, not started yet. */
@@ -92,14 +94,16 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         return wiring.hosts().process(spec, onExit);
     }
 
-    /** A process that was started while its disk was in trouble was not expected to end, and does well to. */
+    /** A subclass's own kind of process has no record, so the state of its node excuses it. */
     private void ended(NodeProcess.Exit exit) {
         Disk disk = disk(exit.node());
         if (exit.asked()) {
             return;
         }
-        if (isJoining(exit.node()) || (disk != null && disk.troubles().stream().anyMatch(DiskTrouble::endsStores))) {
-            NodeProcess process = process(exit.node());
+        NodeProcess process = process(exit.node());
+        if (process.lives().isForeign()
+                && (isJoining(exit.node())
+                        || (disk != null && disk.troubles().stream().anyMatch(DiskTrouble::endsStores)))) {
             if (process.pid() == exit.pid()) {
                 process.foreseeEnd();
             }

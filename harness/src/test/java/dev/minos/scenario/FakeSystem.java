@@ -8,6 +8,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class FakeSystem implements SystemUnderTest {
 
     @Override
     public Cluster cluster() {
-        throw new UnsupportedOperationException("nothing of it can be broken");
+        return new UnbreakableCluster(nodes(), "nothing of it can be broken");
     }
 
     @Override

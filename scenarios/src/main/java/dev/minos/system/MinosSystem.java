@@ -192,6 +192,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
 
     @Override
     protected void whenReady() throws IOException {
+        nodes().forEach(node -> process(node).lives().neverGivesUp());
         for (String spare : spares) {
             // Every node has been told, at its start, by which way it reaches the spare one.
             process(spare).foreseeEnd();

@@ -8,6 +8,9 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.StrobeLimit;
 import dev.minos.fault.StrobeScript;
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.ssh.internal.HostNiceness;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,13 +45,12 @@ public final class RemoteProcess implements NodeProcess {
     private volatile Spec spec;
     private long group = -1;
     private long pid = -1;
-    private long endedPid = -1;
-    /** Of the last process that was ended from here. */
-    private long killedPid = -1;
+    private final ProcessLog lives;
+    private volatile ProcessLog.Life life;
 
     private long strober = -1;
     private boolean paused;
-    private boolean damaged;
+
     private boolean exitTold = true;
 
     /** The spec's directory and log are paths on the host. {@code onExit} is called when an exit is detected. */
@@ -57,6 +59,8 @@ public final class RemoteProcess implements NodeProcess {
         this.stem = spec.directory() + "/.minos-" + INSTANCES.incrementAndGet();
         this.ssh = ssh;
         this.onExit = onExit;
+        this.lives = new ProcessLog(spec.log());
+        this.life = lives.new Life();
     }
 
     @Override
@@ -80,6 +84,7 @@ public final class RemoteProcess implements NodeProcess {
         String files = SshConnection.quote(stem);
         String ignored =
                 ssh.run("mkdir -p " + home + " && cd " + home + " && rm -f " + files + ".pid " + files + ".exit");
+        ProcessLog.Life next = life.next(OptionalInt.empty());
         ssh.start("setsid sh -c " + SshConnection.quote(waiting()) + " " + files + " >>"
                 + SshConnection.quote(spec.log().toString()) + " 2>&1");
         String answer = ssh.run("for i in $(seq 1 " + START_LOOKS + "); do [ -s " + files + ".pid ] && break; "
@@ -92,7 +97,7 @@ public final class RemoteProcess implements NodeProcess {
         pid = Long.parseLong(numbers[1]);
         paused = false;
         exitTold = false;
-        endedPid = damaged ? pid : endedPid;
+        life = next;
         if (HostClock.isIn(spec.environment())) {
             ssh.atEnd(HostClock.sweep(pid));
         }
@@ -113,8 +118,7 @@ public final class RemoteProcess implements NodeProcess {
         if (!isAlive()) {
             return;
         }
-        endedPid = pid;
-        killedPid = pid;
+        life.signal(Kind.SIGKILL);
         stopStrober();
         signal("KILL");
         await("end", "! " + running());
@@ -125,8 +129,7 @@ public final class RemoteProcess implements NodeProcess {
     @Override
     public synchronized int stop(Duration patience) throws IOException {
         requireRunning();
-        endedPid = pid;
-        killedPid = pid;
+        life.signal(Kind.SIGTERM);
         if (isStrobed()) {
             endStrobe();
         }
@@ -213,7 +216,8 @@ public final class RemoteProcess implements NodeProcess {
         if (!alive) {
             exitTold = true;
             awaitExitCode();
-            onExit.accept(new Exit(name(), pid, exitCode().orElse(KILLED), pid == endedPid));
+            int code = exitCode().orElse(KILLED);
+            onExit.accept(new Exit(name(), pid, code, life.exited(code)));
         }
         return alive;
     }
@@ -244,28 +248,33 @@ public final class RemoteProcess implements NodeProcess {
     }
 
     @Override
-    public synchronized void foreseeEnd() {
-        endedPid = pid;
+    public ProcessLog lives() {
+        return lives;
     }
 
     @Override
-    public synchronized void damaged(boolean now) {
-        damaged = now;
+    public void foreseeEnd() {
+        lives.requestExit(ProcessEvent.ANY_CODE);
     }
 
     @Override
-    public synchronized boolean isDamaged() {
-        return damaged;
+    public void damaged(boolean now) {
+        lives.damaged(now);
     }
 
     @Override
-    public synchronized boolean wasEnded() {
-        return pid > 0 && pid == endedPid;
+    public boolean isDamaged() {
+        return lives.isDamaged();
+    }
+
+    @Override
+    public boolean wasEnded() {
+        return life.wasEnded();
     }
 
     @Override
     public synchronized boolean endedByItself() {
-        return pid > 0 && pid != killedPid && !isAlive();
+        return pid > 0 && !life.isSignalled() && !isAlive();
     }
 
     @Override

@@ -18,7 +18,6 @@ import dev.minos.scenario.internal.generate.Combinations;
 import dev.minos.scenario.internal.generate.Contention;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.FaultTemplate;
-import dev.minos.scenario.internal.generate.Flow;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Operations;
@@ -125,12 +124,7 @@ final class Episodes {
     synchronized Planned next(long number, ClusterUse use) {
         Scenario old = regressions.poll();
         if (old != null) {
-            Generator.Episode again = new Generator.Episode(
-                    number,
-                    new Strategy.Draft(Flow.USUAL, old.plan().steps()),
-                    List.of(new Generator.Part(old.workload().kind().word(), old, 0)),
-                    List.of());
-            return new Planned(Kind.REGRESSION, null, again, List.of(old), List.of());
+            return Planned.repeating(number, old);
         }
         SearchedSystem.UnfitException unfit = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {

@@ -5,6 +5,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.Flow;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Strategy;
 import java.time.Duration;
@@ -24,7 +25,7 @@ record Planned(
         Kind kind, @Nullable Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected) {
     /** What an episode is for. */
     enum Kind {
-        /** The scenario of an earlier finding. */
+        /** The scenario of an earlier finding, or one that reports a crash between episodes. */
         REGRESSION,
         BURST,
         /** Removes a node for longer than a claimed staleness bound. */
@@ -34,6 +35,15 @@ record Planned(
         TRIAL,
         /** One of a {@link Strategy}. */
         SCHEDULED
+    }
+
+    static Planned repeating(long number, Scenario scenario) {
+        Generator.Episode again = new Generator.Episode(
+                number,
+                new Strategy.Draft(Flow.USUAL, scenario.plan().steps()),
+                List.of(new Generator.Part(scenario.workload().kind().word(), scenario, 0)),
+                List.of());
+        return new Planned(Kind.REGRESSION, null, again, List.of(scenario), List.of());
     }
 
     long number() {

@@ -22,7 +22,6 @@ import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -30,8 +29,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -123,6 +124,9 @@ public final class Search {
         /** The cluster, while all its episodes have passed. */
         private @Nullable SystemUnderTest healthy;
 
+        /** The scenarios that have run on the cluster, the latest first. */
+        private final List<Scenario> latest = new ArrayList<>();
+
         Job(SearchedSystem system, int index) {
             super(system.systems());
             this.index = index;
@@ -134,6 +138,7 @@ public final class Search {
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory run) throws IOException {
             madeNanos = System.nanoTime();
+            latest.clear();
             return super.make(scenario, run);
         }
 
@@ -172,7 +177,9 @@ public final class Search {
                 warm.discard();
                 headroom.await(index, () -> isOver);
             }
-            return nextNumber();
+            long number = nextNumber();
+            reportLateCrash(this);
+            return number;
         }
     }
 
@@ -225,7 +232,7 @@ public final class Search {
         return ++lastNumber;
     }
 
-    private boolean isSatisfied() {
+    private synchronized boolean isSatisfied() {
         return settings.stopsAtFinding() && !directory.own().findings().isEmpty();
     }
 
@@ -240,13 +247,36 @@ public final class Search {
     private void episode(Job job, long number) throws IOException, InterruptedException {
         Planned next = episodes.next(number, job.use)
                 .within(Duration.ofSeconds(Math.max(0, left().toSeconds())).plus(OVERTIME));
+        if (job.index == 0 && !job.use.isOpening()) {
+            findValueLimits(job);
+        }
+        perform(job, next);
+        reportLateCrash(job);
+        if (episodes.hasSpoiled(next)) {
+            job.warm.discard();
+        }
+    }
+
+    /** A node may crash after its episode was judged. That episode is the likely cause, so it runs again and reports it. */
+    private void reportLateCrash(Job job) throws IOException, InterruptedException {
+        if (job.warm.hasUnjudgedFailure()) {
+            perform(job, repeating(job.latest.get(0)));
+        }
+    }
+
+    private synchronized Planned repeating(Scenario scenario) {
+        return Planned.repeating(++lastNumber, scenario);
+    }
+
+    private void perform(Job job, Planned next) throws IOException, InterruptedException {
+        if (interrupted || isSatisfied()) {
+            return;
+        }
+        long number = next.number();
         Path run = job.work.resolve("episode");
         Trees.remove(run);
         List<RunResult> results;
         try {
-            if (job.index == 0 && !job.use.isOpening()) {
-                findValueLimits(job);
-            }
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);
@@ -256,6 +286,7 @@ public final class Search {
             return;
         }
         job.failuresInARow = 0;
+        job.latest.addAll(0, next.parts());
         if (results.stream().anyMatch(result -> result.conclusion() != Conclusion.EXPECTED)) {
             job.healthy = null;
         }
@@ -263,24 +294,37 @@ public final class Search {
         for (RunResult result : results) {
             Trees.remove(result.directory());
         }
-        if (episodes.hasSpoiled(next)) {
-            job.warm.discard();
-        }
     }
 
-    /** Once, on a cluster that is then replaced: a store may log errors about the values that it refuses. */
+    /** Probes the values once, on a cluster that is then judged and replaced, since it keeps the large ones. */
     private void findValueLimits(Job job) throws IOException, InterruptedException {
         SystemUnderTest system = job.healthy;
         if (!knowsValues && system != null && scope.padsValues()) {
             knowsValues = true;
             ValueLimits limits;
-            try (Closeable cluster = job.warm::discard) {
+            try {
                 limits = ValueLimits.find(system);
+            } catch (RuntimeException e) {
+                listener.line("values   could not be probed: " + Reason.of(e));
+                limits = ValueLimits.NONE;
             }
             episodes.padWithin(limits);
             int most = limits.bytes().values().stream().reduce(0, Math::max);
             listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
                     + " were accepted; episodes keep within that");
+            if (!limits.harmful().isEmpty()) {
+                listener.line("values   a node failed after a value of "
+                        + Collections.max(limits.harmful().values()) + " bytes");
+                perform(
+                        job,
+                        repeating(job.latest.stream()
+                                .map(limits::withHarmfulValues)
+                                .flatMap(Optional::stream)
+                                .findFirst()
+                                .orElse(job.latest.get(0))));
+            }
+            reportLateCrash(job);
+            job.warm.discard();
         }
     }
 

@@ -79,6 +79,7 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
         for (Layout.Instance instance : layout.instances()) {
             Container container =
                     new Container(project, instance, directory.resolve(instance.id()), network, this::ended);
+            container.lives().joinsWhile(() -> joining.contains(instance.id()));
             containers.put(instance.id(), container);
             network.add(container);
         }
@@ -97,14 +98,14 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     private void ended(NodeProcess.Exit exit) {
         Container container = container(exit.node());
         boolean isNode = container.instance().isNode();
-        if (exit.asked() || project.isClosing()) {
+        if (project.isClosing() || (exit.asked() && !container.isDetached())) {
             return;
         }
         if (container.isDetached()) {
             loss = "The engine lost contact with the container of " + exit.node() + "; see " + container.log() + ".";
-        } else if (joining.contains(exit.node())) {
-            container.foreseeEnd();
+
         } else if (container.instance().service().restartsAfter(exit.code())
+                && container.endedByItself()
                 && (!isNode || (!served && restarts.merge(exit.node(), 1, Integer::sum) <= MAX_RESTARTS))) {
             LockSupport.parkNanos(RESTART_PAUSE_NANOS);
             try {

@@ -9,6 +9,9 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Proc;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.ssh.SshConnection;
@@ -50,17 +53,17 @@ final class Container implements NodeProcess {
     private final List<Container> sidecars = new CopyOnWriteArrayList<>();
 
     private volatile @Nullable Run run;
-    private volatile boolean damaged;
+    private final ProcessLog lives;
     private boolean exists = true;
 
     /** One execution of the container. */
     private static final class Run {
         final Process attached;
+        final ProcessLog.Life life;
         volatile long checkedNanos = System.nanoTime();
         volatile long pid = -1;
         volatile @Nullable String startTime;
-        volatile boolean terminated;
-        volatile boolean foreseen;
+
         volatile boolean paused;
         /** Whether its {@code post_start} hooks have ended. */
         volatile boolean prepared;
@@ -70,7 +73,8 @@ final class Container implements NodeProcess {
         @Nullable
         SidecarShell shell;
 
-        Run(Process attached) {
+        Run(ProcessLog.Life life, Process attached) {
+            this.life = life;
             this.attached = attached;
         }
 
@@ -96,6 +100,7 @@ final class Container implements NodeProcess {
         this.network = network;
         this.onExit = onExit;
         this.hooks = new Hooks(project, instance);
+        this.lives = new ProcessLog(log());
     }
 
     void addSidecar(Container sidecar) {
@@ -186,12 +191,16 @@ final class Container implements NodeProcess {
         // The project is not removed between the check and the start.
         synchronized (project) {
             project.requireOpen();
+            Run previous = run;
+            ProcessLog.Life life = (previous == null ? lives.new Life() : previous.life).next(exitCode());
             // The engine's own log lines would be taken for the node's.
-            started = new Run(Commands.builder(engine.command("--log-level=fatal", "start", "--attach", container))
-                    .redirectErrorStream(true)
-                    .start());
+            started = new Run(
+                    life,
+                    Commands.builder(engine.command("--log-level=fatal", "start", "--attach", container))
+                            .redirectErrorStream(true)
+                            .start());
             logger = Threads.start("compose-log", () -> keepLog(started.attached));
-            started.foreseen = damaged;
+
             run = started;
             long deadline = System.nanoTime() + Commands.PATIENCE.toNanos();
             while (started.pid <= 0 && !Commands.await(started.attached, Duration.ofMillis(1), Commands.NEVER)) {
@@ -207,7 +216,7 @@ final class Container implements NodeProcess {
         CompletableFuture<Void> unused = started.attached.onExit().thenAcceptAsync(ended -> {
             Threads.start("compose-sidecar-end", started::endShell);
             boolean ignored = Waiting.until(() -> !logger.isAlive(), Duration.ofSeconds(5));
-            onExit.accept(new Exit(name(), started.pid, ended.exitValue(), started.terminated || started.foreseen));
+            onExit.accept(new Exit(name(), started.pid, ended.exitValue(), started.life.exited(ended.exitValue())));
         });
     }
 
@@ -270,7 +279,7 @@ final class Container implements NodeProcess {
         Run now = run;
         return now != null
                 && !now.attached.isAlive()
-                && !now.terminated
+                && !now.life.isSignalled()
                 && !Waiting.until(() -> !now.hasProcess(), Duration.ofSeconds(2));
     }
 
@@ -322,7 +331,7 @@ final class Container implements NodeProcess {
         if (now == null || !now.attached.isAlive()) {
             return exitCode().orElse(-1);
         }
-        now.terminated = true;
+        now.life.signal(patience.isZero() ? Kind.SIGKILL : Kind.SIGTERM);
         if (!patience.isZero()) {
             resume();
             String ignored = hook(now, "pre_stop", patience);
@@ -414,33 +423,35 @@ final class Container implements NodeProcess {
     }
 
     @Override
-    public void foreseeEnd() {
-        Run now = run;
-        if (now != null) {
-            now.foreseen = true;
-        }
+    public ProcessLog lives() {
+        return lives;
     }
 
     @Override
-    public void damaged(boolean isDamaged) {
-        damaged = isDamaged;
+    public void foreseeEnd() {
+        lives.requestExit(ProcessEvent.ANY_CODE);
+    }
+
+    @Override
+    public void damaged(boolean now) {
+        lives.damaged(now);
     }
 
     @Override
     public boolean isDamaged() {
-        return damaged;
+        return lives.isDamaged();
     }
 
     @Override
     public boolean wasEnded() {
         Run now = run;
-        return now != null && (now.terminated || now.foreseen);
+        return now != null && now.life.wasEnded();
     }
 
     @Override
     public boolean endedByItself() {
         Run now = run;
-        return now != null && !now.attached.isAlive() && !now.terminated;
+        return now != null && !now.attached.isAlive() && !now.life.isSignalled();
     }
 
     @Override

@@ -86,6 +86,7 @@ final class MaelstromSystem
     @Override
     public void start(Duration patience) throws IOException {
         for (Node node : nodes.values()) {
+            node.process().lives().neverGivesUp();
             try {
                 node.process().start();
             } catch (IOException e) {

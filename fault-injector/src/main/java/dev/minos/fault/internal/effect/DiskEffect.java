@@ -8,7 +8,7 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Renewal;
 import dev.minos.fault.Trees;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,14 +172,14 @@ public final class DiskEffect extends NodeEffect {
     @Override
     public void undo() throws IOException {
         killed.startAgain();
-        told = killed.told();
+        told = killed.told(this, deadline);
         SortedMap<String, String> facts = new TreeMap<>(told.facts());
         for (String node : killed.nodes()) {
             NodeProcess process = cluster.process(node);
             // One that has served since knows more than its old files do.
             if (process.endedByItself() && (Renewal.isPossible(cluster) || !killed.hasServed(node))) {
                 bringBack(node);
-                boolean ignored = Waiting.until(() -> Renewal.isDone(cluster, node) || !process.isAlive(), BACK);
+                boolean ignored = deadline.await(this, () -> Renewal.isDone(cluster, node) || !process.isAlive(), BACK);
                 facts.put(node, "rejected its damaged files; after a wipe: " + process.describe());
             }
         }
@@ -198,7 +198,7 @@ public final class DiskEffect extends NodeEffect {
             Trees.copy(beside(node, ".whole"), cluster.directory(node));
             sync(node);
             cluster.process(node).damaged(wereDamaged.contains(node));
-            KilledNodes.startUnlessAlive(cluster, node);
+            Supervisor.startUnlessAlive(cluster, node);
         }
     }
 }

@@ -5,9 +5,10 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
 import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Evidence;
-import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.support.ForEach;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,8 +27,7 @@ public final class DiskTroubleEffect extends NodeEffect {
     private static final int MOST_LOOKS_AFTERWARDS = 20;
 
     private final DiskTrouble trouble;
-    private final Set<String> mayEnd = new TreeSet<>();
-    private final KilledNodes ended;
+    private final List<ProcessLog.Exposure> exposures = new ArrayList<>();
     /** Whose disk has this trouble of this fault; another one may have imposed the same. */
     private final Set<String> imposed = new TreeSet<>();
 
@@ -38,7 +38,7 @@ public final class DiskTroubleEffect extends NodeEffect {
     public DiskTroubleEffect(Cluster cluster, DiskTrouble trouble, List<String> nodes) throws CannotInjectException {
         super(cluster, nodes);
         this.trouble = trouble;
-        this.ended = new KilledNodes(cluster);
+
         for (String node : nodes) {
             diskOf(node);
         }
@@ -49,22 +49,11 @@ public final class DiskTroubleEffect extends NodeEffect {
         for (String node : aimedAt) {
             Disk disk = diskOf(node);
             metBefore.put(node, disk.met(trouble));
-            // The exit of a process that started between these two steps would count as a crash.
-            synchronized (cluster.process(node)) {
-                foreseeEnd(node);
-                disk.impose(trouble);
+            if (trouble.endsStores()) {
+                exposures.add(cluster.process(node).lives().expose(trouble.line(), () -> disk.met(trouble)));
             }
+            disk.impose(trouble);
             imposed.add(node);
-        }
-    }
-
-    /** A store that cannot write does well to end, and may need a while for it. */
-    private void foreseeEnd(String node) {
-        NodeProcess process = cluster.process(node);
-        // One that another fault has started meanwhile may have ended already.
-        if (trouble.endsStores() && (process.isAlive() || (process.wasEnded() && !process.isDamaged()))) {
-            process.foreseeEnd();
-            mayEnd.add(node);
         }
     }
 
@@ -90,8 +79,7 @@ public final class DiskTroubleEffect extends NodeEffect {
 
     @Override
     public void undo() throws IOException {
-        // Another fault may have started a new process meanwhile.
-        aimedAt.forEach(this::foreseeEnd);
+
         ForEach.forEach(List.copyOf(imposed), node -> {
             Disk disk = cluster.disk(node);
             if (disk != null) {
@@ -100,15 +88,12 @@ public final class DiskTroubleEffect extends NodeEffect {
             }
             imposed.remove(node);
         });
-        mayEnd.forEach(ended::adoptIfEnded);
-        ended.startAgain();
+        exposures.forEach(ProcessLog.Exposure::close);
     }
 
     @Override
     public Evidence undone() throws IOException {
-        Evidence disks =
-                look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(look), false);
-        return JointEvidence.of(disks, ended.told());
+        return look(MOST_LOOKS_AFTERWARDS, (disk, look) -> !disk.troubles().isEmpty() || !shows(look), false);
     }
 
     @Override

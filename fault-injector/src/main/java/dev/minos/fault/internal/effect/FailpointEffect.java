@@ -7,6 +7,9 @@ import dev.minos.fault.Failpoint;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.life.ProcessLog;
+import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.fault.internal.support.ForEach;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +33,6 @@ public final class FailpointEffect extends NodeEffect {
     /** Of a node that has just been started: about fifteen seconds. */
     private static final int TRIES_AT_FIRST = 50;
 
-    private static final Duration UP = Duration.ofSeconds(60);
     private static final AtomicLong NAMES = new AtomicLong();
 
     private final RaftControl raft;
@@ -39,6 +41,7 @@ public final class FailpointEffect extends NodeEffect {
     private final SortedMap<String, Long> pids = new TreeMap<>();
     private final SortedMap<String, String> facts = new TreeMap<>();
     private final SortedMap<String, String> leftOut = new TreeMap<>();
+    private final List<ProcessLog.Exposure> exposures = new ArrayList<>();
     private long hits;
     private boolean healed = true;
     private boolean countLost;
@@ -63,8 +66,10 @@ public final class FailpointEffect extends NodeEffect {
             NodeProcess process = cluster.process(node);
             if (process.isAlive() && !process.isPaused()) {
                 pids.put(node, process.pid());
-                if (crashes() || breaksTheDisk()) {
-                    process.foreseeEnd();
+                if (crashes()) {
+                    process.lives().requestExit(CRASHED);
+                } else if (breaksTheDisk()) {
+                    exposures.add(process.lives().expose("fail log-sync", ProcessLog.ErrorCount.UNSEEN));
                 }
                 if (ask(node, TRIES_AT_FIRST, () -> put(node)) == null) {
                     pids.remove(node);
@@ -148,12 +153,13 @@ public final class FailpointEffect extends NodeEffect {
             if (hasCrashed(node)) {
                 hits++;
                 facts.put(node, "crashed as intended");
-                process.start();
                 started.add(node);
             }
         }
+        exposures.forEach(ProcessLog.Exposure::close);
+        ForEach.forEach(started, node -> Supervisor.startUnlessAlive(cluster, node));
         for (String node : started) {
-            healed &= Waiting.until(() -> cluster.isUp(node), UP);
+            healed &= await(() -> cluster.isUp(node) || ProcessEffect.isHindered(cluster, node));
         }
     }
 

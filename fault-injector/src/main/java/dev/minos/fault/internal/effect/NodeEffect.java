@@ -6,19 +6,24 @@ import dev.minos.fault.Disk;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.life.ProcessLog;
+import dev.minos.fault.internal.life.RecoveryDeadline;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An effect on some nodes of a cluster. */
-abstract class NodeEffect implements Effect {
+abstract class NodeEffect implements Effect, RecoveryDeadline.Shared {
     final Cluster cluster;
     final List<String> aimedAt;
+    RecoveryDeadline deadline = new RecoveryDeadline();
     private @Nullable FileStep struck;
 
     NodeEffect(Cluster cluster, List<String> nodes) {
@@ -31,6 +36,16 @@ abstract class NodeEffect implements Effect {
         return aimedAt;
     }
 
+    @Override
+    public final void share(RecoveryDeadline shared) {
+        deadline = shared;
+    }
+
+    /** Waits for nodes within the time that the cluster has to recover. */
+    final boolean await(BooleanSupplier condition) {
+        return deadline.await(this, condition);
+    }
+
     /** @param notes by node, why it was left alone */
     static CannotInjectException noneHit(Map<String, String> notes) {
         return new CannotInjectException(notes.entrySet().stream()
@@ -38,15 +53,19 @@ abstract class NodeEffect implements Effect {
                 .collect(Collectors.joining("; ")));
     }
 
-    /** Whether a trigger holds a step of the node, which then has this fate. The node's exit is foreseen. */
+    /** Whether a trigger holds a step of the node, which then has this fate.  */
     final boolean strikeStep(String node, DiskSteps.Fate fate) {
         DiskSteps steps = stepsOf(cluster, node);
         NodeProcess process = cluster.process(node);
         // The process's lock always comes before the disk's.
         synchronized (process) {
-            FileStep step = steps == null ? null : steps.strike(fate, process::foreseeEnd);
-            struck = step == null ? struck : step;
-            return step != null;
+            AtomicLong errors = new AtomicLong();
+            try (ProcessLog.Exposure exposure =
+                    fate == DiskSteps.Fate.ERROR ? process.lives().expose("disk-error once", errors::get) : null) {
+                FileStep step = steps == null ? null : steps.strike(fate, errors::incrementAndGet);
+                struck = step == null ? struck : step;
+                return step != null;
+            }
         }
     }
 

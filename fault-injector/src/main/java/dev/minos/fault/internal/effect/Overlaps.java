@@ -75,13 +75,6 @@ final class Overlaps {
         return isLosingPower(cluster.process(node)) ? LOSING_POWER : null;
     }
 
-    /** A process that has just been started on a failing disk may exit, as the one before it might have. */
-    static void started(Cluster cluster, String node) {
-        if (troubles(cluster, node).stream().anyMatch(DiskTrouble::endsStores)) {
-            cluster.process(node).foreseeEnd();
-        }
-    }
-
     private static Collection<DiskTrouble> troubles(Cluster cluster, String node) {
         Disk disk = cluster.disk(node);
         return disk == null ? List.of() : disk.troubles();

@@ -92,10 +92,7 @@ public final class PowerEffect extends NodeEffect {
             // Healing another fault may start the node at any time, and no process may see its disk go back.
             synchronized (cluster.process(node)) {
                 killed.kill(node);
-                if (cluster.process(node).wasEnded() && !cluster.process(node).isDamaged()) {
-                    // A node that an error has ended comes back with the power.
-                    killed.adoptIfEnded(node);
-                }
+
                 DiskSteps steps = disk.steps();
                 if (steps != null) {
                     forgotten.addAll(fault.strict() ? steps.forgetUnsyncedNames() : Set.of());
@@ -203,6 +200,6 @@ public final class PowerEffect extends NodeEffect {
 
     @Override
     public Evidence undone() {
-        return killed.told();
+        return killed.told(this, deadline);
     }
 }

@@ -11,6 +11,7 @@ import dev.minos.fault.RaftControl;
 import dev.minos.fault.Renewal;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.fault.internal.support.Directories;
 import dev.minos.fault.internal.support.DiskSteps;
@@ -24,17 +25,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Something done to processes, proven by what the kernel says of them. */
 public final class ProcessEffect extends NodeEffect {
     private static final Duration GRACE = Duration.ofSeconds(10);
-    /** Where two suites share two cores, a JVM was seen to need more than 30 s. */
-    private static final Duration UP = Duration.ofSeconds(60);
 
     private static final Duration TELLING = Duration.ofMillis(300);
-    /** A member that joins anew is sent everything first. */
-    private static final Duration JOINED = Duration.ofSeconds(60);
 
     private final ProcessFault.Verb verb;
     private final List<String> hit = new ArrayList<>();
@@ -49,7 +47,7 @@ public final class ProcessEffect extends NodeEffect {
         this.verb = verb;
     }
 
-    /** Who was left alone is another fault's, and comes back with that. */
+    /** A node that was skipped belongs to another fault, whose healing brings it back. */
     @Override
     public List<String> nodes() {
         return hasHit ? List.copyOf(hit) : aimedAt;
@@ -75,7 +73,7 @@ public final class ProcessEffect extends NodeEffect {
                 }
             }
             if (startsItself()) {
-                awaitUp(node, UP);
+                awaitUp(node);
                 verifyBuild(node);
             }
         }
@@ -104,6 +102,9 @@ public final class ProcessEffect extends NodeEffect {
     }
 
     private @Nullable String obstacle(NodeProcess process, String node) throws IOException {
+        if (!hit.isEmpty() && startsItself() && deadline.isMissed()) {
+            return "an earlier node has not come back";
+        }
         if (verb == ProcessFault.Verb.DOWNGRADE && !builds().isUpgraded(node)) {
             return "has not been upgraded";
         }
@@ -129,10 +130,7 @@ public final class ProcessEffect extends NodeEffect {
             case PAUSE -> pause(process, node);
             case STOP -> notes.put(node, "exited with exit code " + process.stop(GRACE));
             case WIPE -> wipe(cluster, node);
-            case RESTART -> {
-                process.restart();
-                Overlaps.started(cluster, node);
-            }
+            case RESTART -> process.restart();
             case ROLL, UPGRADE, DOWNGRADE -> {
                 if (verb == ProcessFault.Verb.UPGRADE) {
                     builds().upgrade(node);
@@ -142,7 +140,7 @@ public final class ProcessEffect extends NodeEffect {
                 if (process.isAlive()) {
                     notes.put(node, "exited with exit code " + process.stop(GRACE));
                 }
-                KilledNodes.startUnlessAlive(cluster, node);
+                Supervisor.startUnlessAlive(cluster, node);
             }
         }
     }
@@ -201,13 +199,13 @@ public final class ProcessEffect extends NodeEffect {
                 if (verb == ProcessFault.Verb.PAUSE) {
                     resume(process, node);
                 } else if (!startsItself() && !process.isAlive() && !wasEmptiedMeanwhile(node)) {
-                    KilledNodes.startUnlessAlive(cluster, node);
+                    Supervisor.startUnlessAlive(cluster, node);
                 }
             }
         });
         if (verb == ProcessFault.Verb.WIPE && cluster.raft() != null) {
             // Until it has joined anew it is no voter: the fault lasts as long.
-            hit.forEach(node -> awaitUp(node, JOINED));
+            hit.forEach(this::awaitUp);
         }
     }
 
@@ -238,10 +236,7 @@ public final class ProcessEffect extends NodeEffect {
                         || process.mayRun();
             });
         }
-        long deadline = System.nanoTime() + UP.toNanos();
-        for (String node : hit) {
-            awaitUp(node, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
-        }
+        hit.forEach(this::awaitUp);
         return look(node -> cameUp.contains(node)
                 && (cluster.process(node).isAlive() || cluster.process(node).wasEnded()));
     }
@@ -267,20 +262,19 @@ public final class ProcessEffect extends NodeEffect {
      * Having been up once counts. Faults overlap: a node that another one holds still, cuts off or has ended again cannot
      * be asked for more, nor can one whose cluster is broken otherwise all the time.
      */
-    private void awaitUp(String node, Duration patience) {
+    private void awaitUp(String node) {
         NodeProcess process = cluster.process(node);
-        boolean settled = Waiting.until(
-                () -> !process.isAlive()
-                        || process.isPaused()
-                        || process.isStrobed()
-                        || isCutOff(node)
-                        || takesPart(node),
-                patience);
-        // That an end was foreseen is known a moment later.
+        BooleanSupplier hasSettled = () -> !process.isAlive() || isHindered(cluster, node) || takesPart(node);
+        boolean wasAlone = !deadline.hasFaultsBeside(this);
+        boolean settled = verb == ProcessFault.Verb.WIPE
+                ? deadline.await(this, hasSettled, RaftEffect.JOIN_PATIENCE)
+                : await(hasSettled);
+        // An exit is recorded a moment after it has happened.
         if (!process.isAlive() && Waiting.until(process::wasEnded, TELLING)) {
-            notes.put(node, "was killed again meanwhile");
+            notes.put(node, process.endedByItself() ? "exited because of another fault" : "was killed again meanwhile");
             cameUp.add(node);
-        } else if (process.isAlive() && (settled || isBrokenBeside(cluster, node))) {
+        } else if (process.isAlive()
+                && (settled || !wasAlone || deadline.hasFaultsBeside(this) || isBrokenBeside(cluster, node))) {
             if (!process.isPaused() && !process.isStrobed() && !takesPart(node)) {
                 notes.put(node, "cannot serve while other faults are active");
             }
@@ -294,8 +288,11 @@ public final class ProcessEffect extends NodeEffect {
         return cluster.isUp(node) && (verb != ProcessFault.Verb.WIPE || raft == null || RaftEffect.isIn(raft, node));
     }
 
-    /** Whether it and those that it hears, and that hear it, are no majority. */
-    private boolean isCutOff(String node) {
+    /** Whether the node is paused, or it and the nodes that it can talk to are no majority. */
+    static boolean isHindered(Cluster cluster, String node) {
+        if (cluster.process(node).isPaused() || cluster.process(node).isStrobed()) {
+            return true;
+        }
         Set<Link> silent = new HashSet<>();
         cluster.network().rules().stream().filter(ProcessEffect::silences).forEach(rule -> silent.addAll(rule.links()));
         long together = cluster.nodes().stream()

@@ -7,6 +7,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.RaftFault;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class RaftEffect extends NodeEffect {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** A member that joins is sent everything first. */
-    private static final Duration JOIN_PATIENCE = Duration.ofSeconds(60);
+    static final Duration JOIN_PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration JOIN_AGAIN = Duration.ofSeconds(2);
 
@@ -133,22 +134,22 @@ public final class RaftEffect extends NodeEffect {
     /** A node that gives up joining, while another fault keeps the cluster out of its reach, tries again. */
     private boolean awaitJoin(String node, BooleanSupplier hasJoined) {
         NodeProcess process = cluster.process(node);
-        long deadline = System.nanoTime() + JOIN_PATIENCE.toNanos();
-        while (!Waiting.until(hasJoined, JOIN_AGAIN)) {
-            if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-            if (process.wasEnded() && process.endedByItself()) {
-                startAgain(node);
-            }
-        }
-        return true;
+        return deadline.await(
+                this,
+                () -> {
+                    boolean isIn = Waiting.until(hasJoined, JOIN_AGAIN);
+                    if (!isIn && process.wasEnded() && process.endedByItself()) {
+                        startAgain(node);
+                    }
+                    return isIn;
+                },
+                JOIN_PATIENCE);
     }
 
     private void startAgain(String node) {
         try {
             raft.beforeJoin(node);
-            KilledNodes.startUnlessAlive(cluster, node);
+            Supervisor.startUnlessAlive(cluster, node);
             raft.afterJoin(node);
         } catch (IOException nobodyLeads) {
             // There may be a leader the next time.

@@ -154,6 +154,11 @@ public enum FaultKind {
         return mechanism;
     }
 
+    /** Whether the fault decides when its nodes start again, so that the supervisor must leave them down. */
+    public boolean holdsNodesDown() {
+        return !impact.isOnLinks() && this != SLOW_FSYNC && this != CLOCK && this != ADMIN;
+    }
+
     public boolean changesBuild() {
         return mechanism == Mechanism.BUILDS;
     }

@@ -4,6 +4,10 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Limit;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
+import dev.minos.fault.internal.life.ExitRule;
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
@@ -12,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -33,8 +38,8 @@ public final class ProcessGroup implements NodeProcess {
     private final Starter starter;
     private final Consumer<Exit> onExit;
 
-    private volatile Start last = new Start();
-    private volatile boolean damaged;
+    private final ProcessLog lives;
+    private volatile Start last;
     private volatile boolean isFresh = true;
 
     /** Says what a start consists of. */
@@ -57,12 +62,13 @@ public final class ProcessGroup implements NodeProcess {
         final AtomicReference<@Nullable Exit> spontaneous = new AtomicReference<>();
 
         volatile boolean isEnding;
-        volatile boolean isForeseen;
+        volatile ProcessLog.Life life = lives.new Life();
 
         void exited(Exit exit) {
             if (isEnding || !spontaneous.compareAndSet(null, exit)) {
                 return;
             }
+            life.exited(exit.code());
             if (members.size() == 1) {
                 tell(exit);
                 return;
@@ -90,16 +96,18 @@ public final class ProcessGroup implements NodeProcess {
 
         private void tell(Exit exit) {
             long pid = members.isEmpty() ? exit.pid() : members.get(0).pid();
-            onExit.accept(new Exit(name, pid, exit.code(), isForeseen));
+            onExit.accept(new Exit(name, pid, exit.code(), life.exited(exit.code())));
         }
     }
 
-    /** {@code onExit} hears of the exits that were not caused from here. */
+    /** {@code onExit} hears of the exits that were not caused from here, and of a crash during a stop. */
     public ProcessGroup(String name, Path log, Starter starter, Consumer<Exit> onExit) {
         this.name = name;
         this.log = log;
         this.starter = starter;
         this.onExit = onExit;
+        this.lives = new ProcessLog(log);
+        this.last = new Start();
     }
 
     @Override
@@ -117,12 +125,13 @@ public final class ProcessGroup implements NodeProcess {
         if (isAlive()) {
             throw new IllegalStateException("node " + name + " is already running, as " + pid());
         }
+        OptionalInt previous = exitCode();
         ForEach.forEach(last.members, NodeProcess::close);
         Start next = new Start();
         Map<String, NodeProcess> processes = starter.processes(isFresh, next::exited);
         isFresh = false;
         next.names = List.copyOf(processes.keySet());
-        next.isForeseen = damaged;
+        next.life = last.life.next(previous);
         List<NodeProcess> started = new ArrayList<>();
         try {
             for (NodeProcess process : processes.values()) {
@@ -140,23 +149,39 @@ public final class ProcessGroup implements NodeProcess {
 
     @Override
     public synchronized void kill() throws IOException {
-        if (isAlive()) {
+        boolean wasAlive = isAlive();
+        if (wasAlive) {
             last.isEnding = true;
+            last.life.signal(Kind.SIGKILL);
         }
         ForEach.forEach(last.members, NodeProcess::kill);
+        if (wasAlive) {
+            recordEnd();
+        }
     }
 
     @Override
     public synchronized int stop(Duration patience) throws IOException {
         NodeProcess main = running();
         last.isEnding = true;
+        last.life.signal(Kind.SIGTERM);
         int code = main.stop(patience);
         ForEach.forEach(last.members, member -> {
             if (member.isAlive()) {
                 member.stop(patience);
             }
         });
+        recordEnd();
         return code;
+    }
+
+    /** The exit of any process by a fatal signal counts as that of the node. */
+    private void recordEnd() {
+        last.members.stream()
+                .flatMap(member -> member.exitCode().stream().boxed())
+                .max(Comparator.comparing(ExitRule::isFatal))
+                .filter(code -> !last.life.exited(code) && last.spontaneous.get() == null)
+                .ifPresent(code -> onExit.accept(new Exit(name, pid(), code, false)));
     }
 
     @Override
@@ -220,18 +245,23 @@ public final class ProcessGroup implements NodeProcess {
     }
 
     @Override
+    public ProcessLog lives() {
+        return lives;
+    }
+
+    @Override
     public void foreseeEnd() {
-        last.isForeseen = true;
+        lives.requestExit(ProcessEvent.ANY_CODE);
     }
 
     @Override
     public void damaged(boolean now) {
-        damaged = now;
+        lives.damaged(now);
     }
 
     @Override
     public boolean isDamaged() {
-        return damaged;
+        return lives.isDamaged();
     }
 
     @Override
@@ -241,8 +271,7 @@ public final class ProcessGroup implements NodeProcess {
 
     @Override
     public boolean wasEnded() {
-        Start start = last;
-        return !start.members.isEmpty() && (start.isEnding || start.isForeseen);
+        return last.life.wasEnded();
     }
 
     @Override

@@ -18,12 +18,14 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.TransactionClaims;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +35,16 @@ public abstract class ClientContext implements WorkloadRun {
     /** Of the keys with which the final checks test that writes are accepted. They are in no history. */
     public static final String PROBE_PREFIX = "final-";
 
+    /** Each final check may wait so long, so that a cluster which recovered just in time can pass it. */
+    private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
+
     private final Workload workload;
     private final SystemUnderTest system;
     private final Recorder recorder;
     private final RunState state;
     private final Set<Need> needs;
     private final Duration settleWithin;
+    private final AtomicLong waitedNanos = new AtomicLong();
     private final int writeOnceInterval;
     private final ClientLog closingLog;
     private final OtherReads otherReads;
@@ -194,13 +200,28 @@ public abstract class ClientContext implements WorkloadRun {
 
     @Override
     public @Nullable String settle(Supplier<@Nullable String> check) throws InterruptedException {
-        long deadline = System.nanoTime() + settleWithin.toNanos();
+        long deadline = System.nanoTime() + timeLeft().toNanos();
         String found = check.get();
+        long failedNanos = System.nanoTime();
         while (found != null && System.nanoTime() < deadline && !state.interrupted() && !isDecided()) {
             Thread.sleep(100);
             found = check.get();
         }
+        if (state.clientsShallStop()) {
+            waited(Duration.ofNanos(System.nanoTime() - failedNanos));
+        }
         return found;
+    }
+
+    /** Charges a wait to the time that the cluster has to recover. */
+    public void waited(Duration time) {
+        waitedNanos.addAndGet(time.toNanos());
+    }
+
+    /** The part of {@link #settleWithin} that healing and the earlier final checks have left. */
+    public Duration timeLeft() {
+        Duration least = Collections.min(List.of(LEAST_PATIENCE, settleWithin));
+        return Collections.max(List.of(least, settleWithin.minusNanos(waitedNanos.get())));
     }
 
     /** A workload's set-up has its full time even after a crash, or its failure would count against the testbed. */

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.data;
 
+import dev.minos.fault.Waiting;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.system.Reply;
@@ -20,6 +21,8 @@ import java.util.stream.IntStream;
 /** Stores padded values under new keys of a healthy cluster, and reads them back. Belongs to one thread. */
 final class RoundTrip implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration RECOVERY = Duration.ofSeconds(10);
+    private static final int MOST_FAILED_READS = 3;
 
     private final SystemUnderTest system;
     private final String mode;
@@ -62,6 +65,12 @@ final class RoundTrip implements AutoCloseable {
         return result;
     }
 
+    /** Whether no node has crashed, and all are ready or soon will be. */
+    boolean isWhole() {
+        return Waiting.until(() -> !system.crashes().isEmpty() || system.isReady(), RECOVERY)
+                && system.crashes().isEmpty();
+    }
+
     private Result attempt(Way way, ValueSize size, int keys) throws InterruptedException {
         String key = ClientContext.PROBE_PREFIX + Long.toUnsignedString(System.nanoTime());
         if (way == Way.WRITE || way == Way.CAS) {
@@ -92,9 +101,13 @@ final class RoundTrip implements AutoCloseable {
     /** Waits for the expected result, because even the strongest mode may lag. */
     private Result change(Request change, Request read, Object expected, ValueSize size) throws InterruptedException {
         Reply reply = send(PaddedValues.padded(change, size));
+        if (reply.outcome() != Outcome.OK) {
+            return Result.REFUSED;
+        }
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (reply.outcome() == Outcome.OK && System.nanoTime() - deadline < 0) {
+        for (int failures = 0; failures < MOST_FAILED_READS && System.nanoTime() - deadline < 0; ) {
             reply = send(read);
+            failures += reply.outcome() == Outcome.OK ? 0 : 1;
             Object found = PaddedValues.plain(reply, size).result();
             if (expected.equals(found)) {
                 // A client that stores numbers may ignore the size.
@@ -105,7 +118,8 @@ final class RoundTrip implements AutoCloseable {
             }
             Thread.sleep(20);
         }
-        return reply.outcome() == Outcome.OK ? Result.DAMAGED : Result.REFUSED;
+        // A value that was acknowledged and cannot be read is no refusal.
+        return Result.DAMAGED;
     }
 
     /** Only a definite failure lets the next node have the same request. */

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.data;
 
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.data.RoundTrip.Result;
 import dev.minos.scenario.internal.data.RoundTrip.Way;
@@ -11,11 +12,16 @@ import dev.minos.system.internal.spi.ValueSize;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/** How many bytes a store takes in each way of writing. A workload shares them among the values that travel together. */
-public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes) {
-    public static final ValueLimits NONE = new ValueLimits(Set.of(), Map.of());
+/**
+ * How many bytes a store takes in each way of writing. A workload shares them among the values that travel together.
+ *
+ * @param harmful the size after which a node crashed or stopped serving, if one did. A run must report that
+ */
+public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes, Map<Way, Integer> harmful) {
+    public static final ValueLimits NONE = new ValueLimits(Set.of(), Map.of(), Map.of());
 
     private static final int SMALLEST = 32;
     private static final int LARGEST_VALUE = 256 << 10;
@@ -52,10 +58,11 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes)
         }
     }
 
-    /** Tries growing values on a healthy cluster. The store may log errors about them, so no run should follow on it. */
+    /** Tries growing values on a healthy cluster.  */
     public static ValueLimits find(SystemUnderTest system) throws InterruptedException {
         Set<Capability> offered = system.capabilities();
         Map<Way, Integer> found = new EnumMap<>(Way.class);
+        Map<Way, Integer> harmful = new EnumMap<>(Way.class);
         try (RoundTrip trip = new RoundTrip(system)) {
             for (Way way : Way.values()) {
                 boolean isOffered = switch (way) {
@@ -63,18 +70,24 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes)
                     case CAS -> offered.contains(Capability.CAS);
                     default -> offered.contains(Capability.TRANSACTIONS);
                 };
-                found.put(way, isOffered ? limit(trip, way, stated(offered, way)) : 0);
+                found.put(way, isOffered && harmful.isEmpty() ? limit(trip, way, stated(offered, way), harmful) : 0);
             }
         }
-        return new ValueLimits(offered, found);
+        return new ValueLimits(offered, found, harmful);
     }
 
-    private static int limit(RoundTrip trip, Way way, int stated) throws InterruptedException {
+    private static int limit(RoundTrip trip, Way way, int stated, Map<Way, Integer> harmful)
+            throws InterruptedException {
         int good = 0;
         int factor = 4;
         for (int size = SMALLEST; good < Math.min(stated, LARGEST_PROBE); size = Math.min(stated, good * factor)) {
             // The margin is for longer keys. Only a refusal is a limit: damage is for a run to report.
-            Result result = trip.of(way, Math.min(stated, size + size / 8), 1);
+            int tried = Math.min(stated, size + size / 8);
+            Result result = trip.of(way, tried, 1);
+            if (!trip.isWhole() || (result == Result.REFUSED && good > 0 && trip.of(way, 0, 1) != Result.INTACT)) {
+                harmful.put(way, tried);
+                break;
+            }
             boolean fits = result == Result.INTACT || (result == Result.DAMAGED && good > 0);
             good = fits ? size : good;
             if (good == 0 || factor == 2) {
@@ -83,6 +96,14 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes)
             factor = fits ? 4 : 2;
         }
         return good;
+    }
+
+    /** The scenario with values of the harmful size; empty if its workload does not write in that way. */
+    public Optional<Scenario> withHarmfulValues(Scenario scenario) {
+        Workload workload = scenario.workload();
+        return Optional.ofNullable(harmful.get(Use.of(workload, capabilities).way))
+                .filter(size -> workload.kind().settingKeys().contains(ValueSize.KEY))
+                .map(size -> Data.withValueSize(scenario, size, size));
     }
 
     /** The largest {@code value-size} that is safe for the workload, up to 256 KiB; 0 if it cannot have one. */
@@ -123,8 +144,8 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes)
             } else if (trip.of(use.way, size, ofLists ? 1 : (int) use.together) == Result.REFUSED) {
                 problem = "refuses " + (ofLists ? "lists" : "values") + " of " + size + " bytes. Lower";
             }
-            // If short values fail too, the run shows why.
-            if (problem != null && trip.of(use.way, 0, 1) == Result.INTACT) {
+            // If a node has crashed or short values fail too, the run shows why.
+            if (problem != null && trip.isWhole() && trip.of(use.way, 0, 1) == Result.INTACT) {
                 throw new IOException(system.name() + " " + problem + " '" + ValueSize.KEY + "'.");
             }
         }

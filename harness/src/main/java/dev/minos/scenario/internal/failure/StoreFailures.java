@@ -19,8 +19,10 @@ public final class StoreFailures {
     private static final Pattern NUMBERS = Pattern.compile("(?:[\\w.:+/@-]*\\d[\\w.:+/@-]*[\\s,]*)+");
 
     private static final Pattern CONTROL = Pattern.compile("\\e\\[[\\d;]*m|[\\p{Cntrl}\\s]+");
-    /** Masking moves the place at which a long line was cut, so only its start is compared. */
-    private static final int COMPARED = 100;
+    /** A key has the whole masked line up to this length, which is far below that at which a line is cut before masking. */
+    private static final int COMPARED = 1000;
+
+    private static final int DESCRIBED = 200;
 
     private StoreFailures() {}
 
@@ -45,7 +47,8 @@ public final class StoreFailures {
         return switch (failure.kind()) {
             case CRASH_LINE -> {
                 String line = masked(failure.logged());
-                yield new FailureKind(Category.CRASH_LINE, "crash/" + line, "a node logs a crash: " + line, null);
+                yield new FailureKind(
+                        Category.CRASH_LINE, "crash/" + line, "a node logs a crash: " + described(line), null);
             }
             case EXIT -> exit(failure, nodes);
             case DIVERGED -> new FailureKind(Category.DIVERGED, "diverged", "the replicas do not converge", null);
@@ -71,7 +74,11 @@ public final class StoreFailures {
         // After a silent exit the last line is an arbitrary one.
         String first = ERROR.matcher(last.split(" \\| ", 2)[0]).find() ? last.split(" \\| ", 2)[0] : last;
         String how = exit.exitCode() + (ERROR.matcher(first).find() ? ": " + masked(first) : "");
-        return new FailureKind(Category.EXIT, "exit/" + how, "a node exits with code " + how, null);
+        return new FailureKind(Category.EXIT, "exit/" + how, "a node exits with code " + described(how), null);
+    }
+
+    private static String described(String text) {
+        return text.length() <= DESCRIBED ? text : text.substring(0, DESCRIBED) + "…";
     }
 
     private static String masked(String line) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.finals;
 
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.History;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
@@ -10,7 +11,6 @@ import dev.minos.scenario.internal.finals.Results.Status;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Rereads;
-import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,18 +74,37 @@ public record FinalChecks(
         // An episode that was stopped at a violation has its finding, and a broken store reads slowly.
         Predicate<Results> isWorthReading =
                 earlier -> !(facts.scenario().generated() && context.state().hasFailed());
+        AtomicLong exitsRead = new AtomicLong(Long.MAX_VALUE);
         List<Step> steps = new ArrayList<>(List.of(
                 earlier -> recover(recovery),
                 when(isReady, earlier -> new FinalWrites(context).check()),
                 when(isReady, earlier -> context.finish(clients)),
-                when(
-                        isWorthReading,
-                        earlier -> new FinalReads(context, context.closingLog())
-                                .check(facts.scenario(), ofClients.size(), earlier)),
+                when(isWorthReading, earlier -> read(ofClients.size(), earlier, exitsRead)),
                 when(isIntact, earlier -> used.check(clients))));
         modes.forEach(mode -> steps.add(earlier -> mode.check(facts.scenario(), context)));
         steps.add(when(earlier -> !earlier.isLate() && whyCutShort() == null, earlier -> readEarlierKeys()));
+        steps.add(when(
+                isIntact,
+                earlier -> supervisor.exits() <= exitsRead.get()
+                        ? Results.NONE
+                        : Results.of(
+                                Checks.DURABILITY,
+                                Status.UNKNOWN,
+                                "a node exited after the final reads, so it has not shown that it recovers intact")));
         return steps;
+    }
+
+    /** A node that exits amid the reads must recover intact too, so they are then repeated once. */
+    private Results read(int clientOperations, Results earlier, AtomicLong exitsRead)
+            throws IOException, InterruptedException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            exitsRead.set(supervisor.exits());
+            Results found =
+                    new FinalReads(context, context.closingLog()).check(facts.scenario(), clientOperations, earlier);
+            if (!isFirst || supervisor.exits() == exitsRead.get() || found.hasFailure()) {
+                return found;
+            }
+        }
     }
 
     private static Step when(Predicate<Results> isDue, Step step) {
@@ -190,21 +210,28 @@ public record FinalChecks(
 
     private Results recover(Recovery recovery) throws IOException, InterruptedException {
         context.state().enter("recovering");
+        long begun = System.nanoTime();
         Results ready = recovery.await();
+        context.waited(supervisor.deadline().spent().plusNanos(System.nanoTime() - begun));
         context.state().enter("final reads");
         return ready;
     }
 
     /** Passes if all nodes are ready, or that cannot be told. */
     private Results awaitNodes() throws IOException, InterruptedException {
-        Duration patience = context.state().hasFailed() ? AFTER_VIOLATION : context.settleWithin();
+        Duration patience = context.state().hasFailed()
+                ? AFTER_VIOLATION
+                : context.settleWithin().minus(supervisor.deadline().spent());
+        long exits = supervisor.exits();
         long deadline = System.nanoTime() + patience.toNanos();
         while (!context.system().isReady() && !context.isInterrupted() && !supervisor.hasLost()) {
             // A node that has crashed is not started again.
             if (context.hasCrashed()) {
                 return Results.NONE;
             }
-            if (supervisor.startAgain(node -> false)) {
+            if (supervisor.exits() > exits) {
+                // The first late exit gets the time for a restart. A node that exits again and again does not recover.
+                exits = Long.MAX_VALUE;
                 deadline = System.nanoTime() + patience.toNanos();
             }
             if (System.nanoTime() > deadline) {

@@ -153,7 +153,9 @@ public final class ReadBack {
             sources.forEach(source ->
                     leftNanos.put(source, scope == Scope.ANY_NODE && !hasTime(source) ? 0 : reading.toNanos()));
             round(keys);
+            long readNanos = System.nanoTime();
             settle();
+            context.waited(Duration.ofNanos(System.nanoTime() - readNanos));
             return result();
         } finally {
             sessions.values().forEach(Session::close);
@@ -207,7 +209,11 @@ public final class ReadBack {
                 .toList();
     }
 
+    /** A wait for service shares the cluster's deadline. A loss or a divergence is proved only after the whole time. */
     private Duration patience(KeyReads key) {
+        if (!key.seemsLost() && key.divergence() == null) {
+            return context.timeLeft();
+        }
         String mode = key.strongestMode();
         boolean isPrompt = scope == Scope.ANY_NODE
                 || context.guarantee(mode).impliesLinearizability()

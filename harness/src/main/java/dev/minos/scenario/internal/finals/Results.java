@@ -78,6 +78,10 @@ record Results(List<Result> all, LostWrites lost) {
         return all.stream().anyMatch(one -> one.status == Status.LATE);
     }
 
+    boolean hasFailure() {
+        return !lost.isEmpty() || isLate() || all.stream().anyMatch(one -> one.status == Status.FAILED);
+    }
+
     boolean has(String check, Status status) {
         return !reasons(check, status).isEmpty();
     }

@@ -92,7 +92,7 @@ final class UsedKeys {
         return null;
     }
 
-    /** Each key has the nodes' whole time, so that a slow store is not blamed for the number of keys. */
+    /** Only the repeated attempts count against the deadline, so that a slow store is not blamed for the number of keys. */
     private Results writeAgain(WorkloadState state) throws InterruptedException {
         nodes.addAll(context.system().members());
         long deadline = System.nanoTime()

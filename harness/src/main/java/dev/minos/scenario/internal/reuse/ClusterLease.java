@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.reuse;
 
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.system.EventStream;
-import dev.minos.system.LogRules;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
@@ -12,12 +12,14 @@ import dev.minos.system.SystemUnderTest;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,8 @@ public final class ClusterLease extends ForwardingSystem {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final SystemUnderTest whole;
-    private final List<LogSplitter> logs;
+    private final SharedCluster cluster;
+    private final Map<String, LogSplitter> logs;
     private final Map<String, Long> logStarts = new HashMap<>();
     private final Scenario scenario;
     private final List<Scenario> earlier;
@@ -47,17 +50,17 @@ public final class ClusterLease extends ForwardingSystem {
 
     ClusterLease(
             SystemUnderTest system,
-            Map<String, LogSplitter> logs,
+            SharedCluster cluster,
             Scenario scenario,
-            List<Scenario> earlier,
             int keySpace,
             @Nullable SettledKeys settled) {
         super(system);
         this.whole = system;
-        this.logs = List.copyOf(logs.values());
+        this.cluster = cluster;
+        this.logs = cluster.logs();
         logs.forEach((node, log) -> logStarts.put(node, log.assigned()));
         this.scenario = scenario;
-        this.earlier = List.copyOf(earlier);
+        this.earlier = cluster.scenarios();
         this.keys = new KeySpace(keySpace, ReusePolicy.hasNumericKeys(scenario));
         this.unexplainedBefore = system.unexplained();
         this.settled = settled;
@@ -83,6 +86,15 @@ public final class ClusterLease extends ForwardingSystem {
     /** The leases of the scenario's {@linkplain Companion companions}, in order. They start with this one. */
     public List<ClusterLease> companions() {
         return List.copyOf(companions);
+    }
+
+    public Supervisor supervisor() {
+        return cluster.supervisor();
+    }
+
+    /** The file that the node writes. */
+    public Path log(String node) {
+        return Objects.requireNonNull(logs.get(node)).source();
     }
 
     /** Where this scenario's part begins in the file that the node writes. */
@@ -156,14 +168,9 @@ public final class ClusterLease extends ForwardingSystem {
     }
 
     @Override
-    public LogRules logRules() {
-        return ReusePolicy.after(earlier, super.logRules());
-    }
-
-    @Override
     public void fetchLogs() throws IOException {
         super.fetchLogs();
-        for (LogSplitter log : logs) {
+        for (LogSplitter log : logs.values()) {
             log.flush();
         }
     }

@@ -63,6 +63,10 @@ final class LogSplitter {
         }
     }
 
+    Path source() {
+        return source;
+    }
+
     long assigned() {
         return assigned;
     }

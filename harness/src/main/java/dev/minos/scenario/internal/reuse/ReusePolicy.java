@@ -8,7 +8,6 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.Capability;
-import dev.minos.system.LogRules;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.MaelstromTasks;
@@ -122,28 +121,5 @@ public final class ReusePolicy {
 
     private static WorkloadKind kind(Scenario scenario) {
         return scenario.workload().kind();
-    }
-
-    /** The rules for a scenario after these: a line that their faults excuse may come late, as in one long run. */
-    static LogRules after(List<Scenario> earlier, LogRules rules) {
-        Set<String> verbs = earlier.stream().flatMap(one -> verbs(one).stream()).collect(Collectors.toSet());
-        return rules.with(
-                List.of(),
-                rules.allowed().stream()
-                        .filter(allowed -> !Collections.disjoint(allowed.faults(), verbs))
-                        .map(allowed -> new LogRules.Allowed(allowed.line(), Set.of(), false, allowed.because()))
-                        .toList());
-    }
-
-    /** Whether the scenario's faults excuse log lines. Such a line may come late and would fail the next scenario. */
-    static boolean excusesLogLines(Scenario scenario, LogRules rules) {
-        Set<String> verbs = verbs(scenario);
-        return rules.allowed().stream().anyMatch(allowed -> !Collections.disjoint(allowed.faults(), verbs));
-    }
-
-    private static Set<String> verbs(Scenario scenario) {
-        return scenario.faults().stream()
-                .map(fault -> FaultKind.of(fault).verb())
-                .collect(Collectors.toSet());
     }
 }

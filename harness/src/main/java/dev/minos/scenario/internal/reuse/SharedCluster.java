@@ -7,6 +7,7 @@ import dev.minos.fault.Disk;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
@@ -14,6 +15,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
@@ -58,6 +60,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
 
     private final @Nullable SettledKeys settled;
     private @Nullable Running running;
+    private @Nullable Supervisor supervisor;
     private @Nullable Use last;
     private boolean lastPassed;
     private List<Companion> companions = List.of();
@@ -100,9 +103,9 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         lastPassed = false;
         Running cluster = running == null ? create(scenario, directory) : running;
         running = cluster;
-        ClusterLease lease = new ClusterLease(cluster.system, logs, scenario, scenarios, ++keySpaces, settled);
+        ClusterLease lease = new ClusterLease(cluster.system, this, scenario, ++keySpaces, settled);
         for (Companion companion : companions) {
-            lease.add(new ClusterLease(cluster.system, logs, companion.scenario(), scenarios, ++keySpaces, null));
+            lease.add(new ClusterLease(cluster.system, this, companion.scenario(), ++keySpaces, null));
         }
         scenarios.add(scenario);
         last = new Use(lease, directory);
@@ -151,6 +154,37 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         return running == null ? null : running.system;
     }
 
+    Supervisor supervisor() {
+        if (supervisor == null) {
+            supervisor = new Supervisor(Objects.requireNonNull(system()).cluster());
+        }
+        return supervisor;
+    }
+
+    Map<String, LogSplitter> logs() {
+        return Map.copyOf(logs);
+    }
+
+    /** Whether a node has crashed since the last scenario passed. The next scenario on this cluster reports that. */
+    public boolean hasUnjudgedFailure() {
+        Running cluster = running;
+        if (cluster == null || !lastPassed) {
+            return false;
+        }
+        SystemUnderTest system = cluster.system;
+        LogScan scan = new LogScan(
+                cluster.home.nodes(), system.logRules(), node -> supervisor().events(node));
+        logs.forEach((node, log) -> scan.skip(node, log.assigned()));
+        try {
+            system.fetchLogs();
+            return !system.crashes().isEmpty()
+                    || !FailureSource.failuresOf(system).isEmpty()
+                    || !scan.crashes(system.nodes()).isEmpty();
+        } catch (IOException hostIsOutOfReach) {
+            return false;
+        }
+    }
+
     long logBytes() {
         return logs.values().stream().mapToLong(LogSplitter::assigned).sum();
     }
@@ -180,14 +214,10 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         return lastPassed;
     }
 
-    /** Whether the last scenario has left nothing that could change the result of the next one of a suite. */
+    /** Whether the next scenario of a suite is to run here: nothing could change its result, or it must report a crash. */
     public boolean isClean() {
         SystemUnderTest system = system();
-        return system != null
-                && lastPassed
-                && system.unexplained().isEmpty()
-                && FailureSource.failuresOf(system).isEmpty()
-                && !ReusePolicy.excusesLogLines(scenarios.get(scenarios.size() - 1), system.logRules());
+        return system != null && lastPassed && (system.unexplained().isEmpty() || hasUnjudgedFailure());
     }
 
     /** What is wrong with the cluster now; null if every node runs and serves and no fault is active. */
@@ -197,6 +227,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
             return "it was not started";
         }
         Cluster cluster = system.cluster();
+        Optional.ofNullable(supervisor).ifPresent(Supervisor::catchUp);
         for (String node : cluster instanceof UnbreakableCluster ? List.<String>of() : system.nodes()) {
             NodeProcess process = cluster.process(node);
             if (!process.isAlive() || process.isPaused() || process.isStrobed()) {
@@ -220,6 +251,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         Running cluster = running;
         running = null;
         if (cluster != null) {
+            Optional.ofNullable(supervisor).ifPresent(Supervisor::close);
             cluster.system.close();
             if (ownHome == null) {
                 completeSuite(cluster.home, Objects.requireNonNull(last).directory);

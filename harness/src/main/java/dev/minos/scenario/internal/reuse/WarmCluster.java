@@ -9,7 +9,6 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.SystemUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
@@ -172,7 +171,7 @@ public final class WarmCluster implements AutoCloseable {
             return false;
         }
         // A node that crashed after the last episode is a finding, which this episode reports.
-        if (!system.crashes().isEmpty() || !FailureSource.failuresOf(system).isEmpty()) {
+        if (shared.hasUnjudgedFailure()) {
             return true;
         }
         return before.size() < MAX_EPISODES
@@ -213,6 +212,11 @@ public final class WarmCluster implements AutoCloseable {
         if (running != null) {
             running.interrupt();
         }
+    }
+
+    /** Whether a node has crashed since the last episode passed. Running that episode again reports the crash. */
+    public boolean hasUnjudgedFailure() {
+        return cluster != null && cluster.hasUnjudgedFailure();
     }
 
     /** Stops the nodes, so that the next episode starts a fresh cluster. */

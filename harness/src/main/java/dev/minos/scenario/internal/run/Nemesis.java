@@ -39,7 +39,7 @@ public final class Nemesis {
     private final Injector injector;
     private final RunState state;
     private final AcknowledgedWrites writes;
-    private final Runnable beforehand;
+
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier seen;
     private final Conditions conditions;
@@ -47,7 +47,6 @@ public final class Nemesis {
     private List<Injection> last = List.of();
 
     /**
-     * @param beforehand what is done before each fault, by whichever thread will inject it
      * @param leader the leader at the moment, or null
      * @param seen whether the faults have brought about what they should; asked after each round
      */
@@ -55,7 +54,6 @@ public final class Nemesis {
             Injector injector,
             RunState state,
             AcknowledgedWrites writes,
-            Runnable beforehand,
             Supplier<@Nullable String> leader,
             BooleanSupplier seen,
             Conditions conditions) {
@@ -63,7 +61,7 @@ public final class Nemesis {
         this.injector = injector;
         this.state = state;
         this.writes = writes;
-        this.beforehand = beforehand;
+
         this.leader = leader;
         this.seen = seen;
     }
@@ -197,7 +195,7 @@ public final class Nemesis {
 
     /** Between two leaders a fault that is aimed at the leader would hit nobody. */
     private void prepare(String line) {
-        beforehand.run();
+
         if (Targets.dependOnTheCurrentLeader(Fault.parse(line))) {
             awaitLeader();
         }

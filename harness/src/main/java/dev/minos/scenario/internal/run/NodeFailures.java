@@ -1,11 +1,12 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.status.FailureSource;
-import dev.minos.scenario.internal.verdict.FaultVerbs;
+import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,15 +15,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with the nodes themselves: they ended though nobody ended them, or their logs tell of a crash. A run without
- * end is ended for that: when somebody stops it later, nobody could say any more who has ended a node. Belongs to one thread at
- * a time.
+ * Collects the exits and log lines that are crashes. An endless run ends at one, because the signal with which its user
+ * stops it later also ends the nodes. Belongs to one thread at a time.
  */
 final class NodeFailures {
-    /** For so long a line may yet be excused, by a fault that is still being brought about. */
+    /** A line may yet be excused for so long, if its process gives up. */
     private static final Duration DOUBT = Duration.ofMinutes(1);
 
     private static final long LEAST_ROOM = 1L << 30;
@@ -31,7 +32,7 @@ final class NodeFailures {
     private final SystemUnderTest system;
     private final RunState state;
     private final LogScan logs;
-    /** Whoever begins on a small disk knows it. */
+    /** A run that began on a nearly full disk is not ended for that. */
     private final boolean hadRoom;
 
     /** Lines that told of a crash before any signal, and since when. */
@@ -41,11 +42,11 @@ final class NodeFailures {
 
     private @Nullable String shortage;
 
-    NodeFailures(RunFacts run, SystemUnderTest system, RunState state) {
+    NodeFailures(RunFacts run, SystemUnderTest system, RunState state, Function<String, List<ProcessEvent>> events) {
         this.run = run;
         this.system = system;
         this.state = state;
-        this.logs = new LogScan(run.directory().nodes(), system.logRules());
+        this.logs = new LogScan(run.directory().nodes(), system.logRules(), events);
         this.hadRoom = room() > 2 * LEAST_ROOM;
     }
 
@@ -57,7 +58,7 @@ final class NodeFailures {
      * Whether there is a reason to end a run without end. The history and the nodes' data grow all the time, and a store must
      * not be blamed for a disk that the testbed has filled.
      */
-    boolean isReasonToEnd(FaultVerbs faults) {
+    boolean isReasonToEnd() {
         List<NodeProcess.Exit> exits = system.crashes();
         if (!exits.isEmpty()) {
             ended = beforeAnySignal(exits);
@@ -68,7 +69,7 @@ final class NodeFailures {
             shortage = "the disk is almost full: less than " + (LEAST_ROOM >> 30) + " GiB free in " + home;
             return true;
         }
-        return logsLeaveNoDoubt(faults);
+        return logsLeaveNoDoubt();
     }
 
     /** Whether the system has found a failure itself. */
@@ -80,12 +81,12 @@ final class NodeFailures {
         return FailureSource.failuresOf(system);
     }
 
-    private boolean logsLeaveNoDoubt(FaultVerbs faults) {
+    private boolean logsLeaveNoDoubt() {
         long now = run.clock().getAsLong();
         List<LogScan.Place> places;
         try {
             system.fetchLogs();
-            places = List.copyOf(logged(faults).keySet());
+            places = List.copyOf(logged().keySet());
         } catch (IOException e) {
             // They are read again at the end, where this is told.
             return false;
@@ -102,9 +103,9 @@ final class NodeFailures {
     }
 
     /** A reason for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
-    List<Clause> atTheEnd(List<NodeProcess.Exit> crashes, FaultVerbs faults) throws IOException, InterruptedException {
+    List<Clause> atTheEnd(List<NodeProcess.Exit> crashes) throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = crashes;
-        Map<LogScan.Place, Clause> lines = logged(faults);
+        Map<LogScan.Place, Clause> lines = logged();
         if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
             exits = ended;
             lines.keySet().retainAll(seenNanos.keySet());
@@ -115,8 +116,12 @@ final class NodeFailures {
         return wrong;
     }
 
-    private Map<LogScan.Place, Clause> logged(FaultVerbs faults) throws IOException {
-        return logs.crashes(system.nodes(), faults);
+    List<String> excusedLines() {
+        return logs.excused();
+    }
+
+    private Map<LogScan.Place, Clause> logged() throws IOException {
+        return logs.crashes(system.nodes());
     }
 
     /** Whoever stops the run after that does not undo it. */

@@ -4,6 +4,7 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.Grudges;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Network;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.History;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reached;
@@ -17,8 +18,6 @@ import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
-import dev.minos.scenario.internal.reuse.ClusterLease;
-import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
@@ -46,12 +45,11 @@ public final class RunExecution {
     private final RunFacts run;
     private final Scenario scenario;
     private final SystemUnderTest system;
-    /** Null if the run has a cluster of its own. */
-    private final @Nullable ClusterLease lease;
+    private final RunProcesses processes;
 
     private final Supervisor supervisor;
     private final RunState state;
-    private final NodeFailures complaints;
+    private final NodeFailures failures;
     private final FaultTimeline timeline;
     /** What counts while a run without end goes on; null in others, whose history is counted afterwards. */
     private final @Nullable RunningTally tally;
@@ -68,17 +66,16 @@ public final class RunExecution {
     /** @param parts the first one's scenario names the faults, and its directory gets what is recorded of the cluster */
     public RunExecution(List<RunPart> parts, RunDisplays displays) {
         this.displays = displays;
-        this.workloads =
-                new Workloads(parts.stream().map(WorkloadExecution::new).toList());
+        this.processes = new RunProcesses(parts.get(0).run(), parts.get(0).system());
+        this.supervisor = processes.supervisor();
+        this.workloads = new Workloads(parts.stream()
+                .map(part -> new WorkloadExecution(part, supervisor))
+                .toList());
         this.run = parts.get(0).run();
         this.scenario = run.scenario();
         this.writes = workloads.first().writes();
         this.system = parts.get(0).system();
-        this.lease = ClusterLease.of(system).orElse(null);
-        // A node may exit long after the fault of an earlier scenario.
-        boolean hasFaults =
-                scenario.breaks() || (lease != null && lease.earlier().stream().anyMatch(Scenario::breaks));
-        this.supervisor = new Supervisor(system, hasFaults && !system.isExternal());
+
         this.state = parts.get(0).state();
         this.situations = new Situations(system, run.clock(), writes::isWrite);
         this.conditions = new Conditions(
@@ -87,7 +84,7 @@ public final class RunExecution {
                 situations,
                 () -> state.ending() || !system.crashes().isEmpty());
         workloads.first().reportTo(situations::completed);
-        this.complaints = new NodeFailures(run, system, state);
+        this.failures = new NodeFailures(run, system, state, processes::events);
         this.timeline = new FaultTimeline(scenario.timing().endless());
         Liveness.Rule liveness = Liveness.Rule.of(scenario, system);
         this.tally = scenario.timing().endless()
@@ -97,7 +94,8 @@ public final class RunExecution {
 
     /** What each workload has observed, in order. */
     public List<Observed> observe(MachineLoad machine) throws IOException, InterruptedException {
-        try (FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
+        try (processes;
+                FaultLog faults = FaultLog.create(run.directory().faults(), run.clock());
                 MessageSource.Recording messages =
                         MessageSource.recordingOf(system, run.directory().path(), run.clock());
                 workloads;
@@ -129,18 +127,14 @@ public final class RunExecution {
             begin(faults, machine);
             List<String> troubles;
             try (EventMonitor events = EventMonitor.start(
-                    system,
-                    run,
-                    node -> lease == null ? 0 : lease.logStart(node),
-                    writes::fromNow,
-                    sampler::expectChange,
-                    situations)) {
-                sampler.reportTo(events);
+                    system, run, processes::logStart, writes::fromNow, sampler::expectChange, situations)) {
+                sampler.reportTo(events, supervisor);
                 faults.onEntry(events::fault);
                 troubles = drive(faults, events, machine);
             }
+            processes.end(timeline);
             RunObservations cluster =
-                    new RunObservations(run, system, state, conditions, supervisor, complaints, timeline);
+                    new RunObservations(run, system, state, conditions, processes, failures, timeline);
             long bytes = bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore;
             List<Observed> observed = new ArrayList<>();
             for (WorkloadExecution workload : workloads.all()) {
@@ -209,6 +203,10 @@ public final class RunExecution {
                 // Somebody's cluster gets no further fault while its state is in doubt.
                 state.enough();
             }
+            if (supervisor.deadline().isMissed()) {
+                // Another fault would only wait as long again, and might remove the evidence.
+                state.enough();
+            }
             if (running != null) {
                 running.fault(entry);
             }
@@ -218,7 +216,9 @@ public final class RunExecution {
     /** Whether the cluster serves; it need not when somebody stops the run meanwhile. */
     private boolean started() throws IOException, InterruptedException {
         try {
+            long before = System.nanoTime();
             system.start(START_PATIENCE);
+            processes.begin(Duration.ofNanos(System.nanoTime() - before));
             run.setup().systems().whenStarted(system, state::interrupted);
             return true;
         } catch (IOException e) {
@@ -248,17 +248,16 @@ public final class RunExecution {
         boolean isBroken;
         workloads.first().start(faults);
         long seed = new SplittableRandom(run.setup().seed()).split().nextLong();
-        try (Injector injector = new Injector(system.cluster(), faults, seed);
+        try (Injector injector = new Injector(system.cluster(), faults, seed, supervisor);
                 SaturationMeter load = SaturationMeter.start(state.pace(), writes.fromNow())) {
             activeInjector = injector;
             if (tally != null) {
                 tally.follow(injector);
             }
-            new Phases(run, state, writes, conditions, supervisor, complaints, timeline)
-                    .follow(injector, workloads, events);
+            new Phases(run, state, writes, conditions, failures).follow(injector, workloads, events);
             saturation = load.read();
             workloads.concurrently(WorkloadExecution::stop);
-            Stream.ofNullable(complaints.shortage()).forEach(troubles::add);
+            Stream.ofNullable(failures.shortage()).forEach(troubles::add);
             // What could not be undone while the clients ran may be undone now.
             injector.healAll();
             isBroken = !injector.open().isEmpty();
@@ -277,8 +276,8 @@ public final class RunExecution {
                 ? FinalChecks.INTERRUPTED
                 : isBroken
                         ? "a fault could not be healed"
-                        : complaints.isReportedByTheSystem() ? "a node had failed" : null;
-        workloads.check(supervisor, machine, obstacle);
+                        : failures.isReportedByTheSystem() ? "a node had failed" : null;
+        workloads.check(machine, obstacle);
         return troubles;
     }
 }

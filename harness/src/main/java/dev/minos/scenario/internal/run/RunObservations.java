@@ -8,14 +8,17 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
-import dev.minos.scenario.internal.status.Supervisor;
+import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what a run has observed beside its history, after the final checks. Belongs to the thread of the run. */
 record RunObservations(
@@ -23,9 +26,11 @@ record RunObservations(
         SystemUnderTest system,
         RunState state,
         Conditions conditions,
-        Supervisor supervisor,
-        NodeFailures complaints,
+        RunProcesses processes,
+        NodeFailures failures,
         FaultTimeline timeline) {
+    private static final int MOST_EXCUSES = 6;
+
     /** @param last what the final checks found */
     Observations collect(List<String> ofTestbed, Observations last) throws IOException, InterruptedException {
         Scenario scenario = run.scenario();
@@ -45,7 +50,8 @@ record RunObservations(
             unverified.add("none of the faults took effect");
         }
         List<String> untested = new ArrayList<>();
-        for (String node : isStopped ? List.<String>of() : supervisor.lost()) {
+        for (String node :
+                isStopped ? List.<String>of() : processes.supervisor().lost()) {
             untested.add("node " + node + " cannot run with its damaged files, so it is unknown whether the other nodes"
                     + " should have been available without it");
             timeline.loses(node);
@@ -64,11 +70,20 @@ record RunObservations(
             }
         }
         List<NodeProcess.Exit> exits = system.crashes();
-        List<Clause> crashes = complaints.atTheEnd(exits, timeline.verbs());
+        List<Clause> crashes = failures.atTheEnd(exits);
+        boolean isOverdue = processes.supervisor().deadline().isMissed();
+        if (isOverdue
+                && !isStopped
+                && last.storeFailures().isEmpty()
+                && last.untested().isEmpty()) {
+            untested.add("the cluster took too long to recover from a fault, so the run ended early");
+        }
         troubles.addAll(timeline.unhealedApartFrom(
-                crashes.isEmpty()
-                        ? List.of()
-                        : exits.stream().map(NodeProcess.Exit::node).toList()));
+                isOverdue
+                        ? system.nodes()
+                        : crashes.isEmpty()
+                                ? List.of()
+                                : exits.stream().map(NodeProcess.Exit::node).toList()));
         return Checks.listed(
                         Checks.CRASHES,
                         Observations.of(crashes, List.of()),
@@ -78,7 +93,24 @@ record RunObservations(
                         unverified.stream()
                                 .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
                                 .toList()))
-                .and(new Observations(List.of(), troubles, untested, false, ""))
+                .and(new Observations(List.of(), troubles, untested, false, excused()))
                 .and(last);
+    }
+
+    /** A sentence that names the exits and lines which were not taken for crashes; empty if there were none. */
+    private String excused() {
+        List<String> all = Stream.concat(processes.excused().stream(), failures.excusedLines().stream())
+                .toList();
+        List<String> different = all.stream().distinct().toList();
+        String rest = different.size() > MOST_EXCUSES ? "; and " + (different.size() - MOST_EXCUSES) + " more." : ".";
+        return all.isEmpty()
+                ? ""
+                : different.stream()
+                        .limit(MOST_EXCUSES)
+                        .map(one -> one
+                                + (Collections.frequency(all, one) > 1
+                                        ? ", " + Collections.frequency(all, one) + " times"
+                                        : ""))
+                        .collect(Collectors.joining("; ", "Excused: ", rest));
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.file.SampleFile;
@@ -19,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ final class StatusSampler implements AutoCloseable {
     private final BooleanSupplier hasFault;
     private volatile long changedNanos = System.nanoTime();
     private volatile @Nullable EventMonitor events;
+    private volatile ObjLongConsumer<String> onReady = (node, nanos) -> {};
 
     private StatusSampler(SystemUnderTest system, LongSupplier nanos, SampleFile out, BooleanSupplier hasFault) {
         this.hasFault = hasFault;
@@ -69,8 +72,9 @@ final class StatusSampler implements AutoCloseable {
         return Map.copyOf(latest);
     }
 
-    /** Gives every status from now on to the monitor. */
-    void reportTo(EventMonitor monitor) {
+    /** Gives every status from now on to the monitor and the supervisor. */
+    void reportTo(EventMonitor monitor, Supervisor supervisor) {
+        onReady = supervisor::wasReady;
         events = monitor;
         expectChange();
     }
@@ -118,7 +122,11 @@ final class StatusSampler implements AutoCloseable {
     private ObjectNode sample(String node) {
         ObjectNode json = RunJson.object().put("time", nanos.getAsLong()).put("node", node);
         try {
+            long requestedNanos = System.nanoTime();
             NodeStatus status = system.status(node);
+            if (status.ready()) {
+                onReady.accept(node, requestedNanos);
+            }
             NodeStatus before = latest.put(node, status);
             if (before == null
                     || before.term() != status.term()

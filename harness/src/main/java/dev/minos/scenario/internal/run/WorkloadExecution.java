@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.history.Outcome;
 import dev.minos.history.RecordedEvent;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Observations;
@@ -15,7 +17,6 @@ import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.KeyOutages;
-import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
@@ -50,6 +51,7 @@ final class WorkloadExecution implements AutoCloseable {
     private final RunState state;
     private final AcknowledgedWrites writes;
     private final KeyOutages outages;
+    private final Supervisor supervisor;
     private final List<String> troubles = new ArrayList<>();
     private @Nullable OnlineChecks checks;
     private @Nullable Recorder recorder;
@@ -63,7 +65,8 @@ final class WorkloadExecution implements AutoCloseable {
     private boolean allStopped;
     private boolean isEndedByAnother;
 
-    WorkloadExecution(RunPart part) {
+    WorkloadExecution(RunPart part, Supervisor supervisor) {
+        this.supervisor = supervisor;
         this.run = part.run();
         this.scenario = run.scenario();
         this.system = part.system();
@@ -78,6 +81,13 @@ final class WorkloadExecution implements AutoCloseable {
         state.reportTo((operation, node, reply, tookNanos) -> {
             listener.completed(operation, node, reply, tookNanos);
             outages.completed(operation, node, reply);
+            if (reply.outcome() == Outcome.OK) {
+                long requestedNanos = System.nanoTime() - tookNanos;
+                supervisor.served(node, requestedNanos);
+                if (writes.isWrite(operation)) {
+                    supervisor.wrote(node, requestedNanos);
+                }
+            }
         });
     }
 
@@ -158,7 +168,7 @@ final class WorkloadExecution implements AutoCloseable {
         troubles.addAll(writers.failures());
     }
 
-    FinalChecks finalChecks(Supervisor supervisor, MachineLoad machine) {
+    FinalChecks finalChecks(MachineLoad machine) {
         return new FinalChecks(
                 run, context(), supervisor, Objects.requireNonNull(writers).checks(), machine);
     }

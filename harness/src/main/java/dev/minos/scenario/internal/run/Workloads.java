@@ -2,7 +2,6 @@ package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.internal.support.InParallel;
 import dev.minos.scenario.internal.finals.FinalChecks;
-import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import java.io.IOException;
 import java.util.List;
@@ -23,14 +22,13 @@ record Workloads(List<WorkloadExecution> all) implements AutoCloseable {
     }
 
     /** Makes the final checks. The nodes get the full time to recover unless every workload has failed. */
-    void check(Supervisor supervisor, MachineLoad machine, @Nullable String obstacle)
-            throws IOException, InterruptedException {
+    void check(MachineLoad machine, @Nullable String obstacle) throws IOException, InterruptedException {
         FinalChecks.Recovery recovery = new FinalChecks.Recovery(all.stream()
                 .filter(one -> !one.context().state().hasFailed())
                 .findFirst()
                 .orElse(first())
-                .finalChecks(supervisor, machine));
-        concurrently(one -> one.check(one.finalChecks(supervisor, machine), recovery, obstacle));
+                .finalChecks(machine));
+        concurrently(one -> one.check(one.finalChecks(machine), recovery, obstacle));
     }
 
     /** A single workload stays on the thread of the run. */

@@ -23,7 +23,6 @@ public final class FaultTimeline {
     /** What fired each active fault that has a trigger, by its id. */
     private final Map<Integer, String> causes = new HashMap<>();
 
-    private final FaultVerbs verbs = new FaultVerbs();
     private final List<String> skipped = new ArrayList<>();
     private final List<String> unshown = new ArrayList<>();
     /** By the fault's id. */
@@ -87,7 +86,6 @@ public final class FaultTimeline {
                             " (on " + entry.armed().trigger().event().text() + " at "
                                     + entry.armed().node() + ")");
                 }
-                verbs.add(entry.fault(), entry.nodes());
             }
             case HEALED -> {
                 end(entry);
@@ -126,12 +124,7 @@ public final class FaultTimeline {
     }
 
     private void attempted(FaultLog.Entry entry) {
-        if (entry.begunNanos() >= entry.nanos()) {
-            return;
-        }
-        // What was given up may have done its damage all the same.
-        verbs.add(entry.fault(), entry.nodes());
-        if (!forgetful) {
+        if (!forgetful && entry.begunNanos() < entry.nanos()) {
             attempts.putIfAbsent(entry.id(), Span.attempt(entry));
         }
     }
@@ -172,9 +165,11 @@ public final class FaultTimeline {
                 new Span(0, "loss of " + node, Impact.MAY_END, 0, Long.MAX_VALUE, List.of(), List.of(node)));
     }
 
-    /** Of all faults and attempts so far, also of the forgotten ones. */
-    public synchronized FaultVerbs verbs() {
-        return verbs.copy();
+    /** Notes that a node was down after an excused exit, which may have come after its fault was healed. */
+    public synchronized void wasDown(String node, long fromNanos, long toNanos) {
+        attempts.put(
+                -1 - attempts.size(),
+                new Span(0, "exit of " + node, Impact.ENDS, fromNanos, toNanos, List.of(), List.of(node)));
     }
 
     /** Faults that were skipped or failed, a sentence each. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Observations;
@@ -15,7 +16,6 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
-import dev.minos.scenario.internal.status.Supervisor;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
@@ -135,7 +135,7 @@ final class FinalChecksTest {
                 Observations found = new FinalChecks(
                                 run,
                                 shift,
-                                new Supervisor(store, false),
+                                new Supervisor(store.cluster()),
                                 List.of(),
                                 MachineLoad.of(store, System::nanoTime))
                         .run(clients)

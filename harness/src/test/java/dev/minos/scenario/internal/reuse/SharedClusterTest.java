@@ -11,7 +11,6 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.status.FailureSource;
-import dev.minos.system.LogRules;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
@@ -24,8 +23,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -207,11 +204,16 @@ final class SharedClusterTest {
     }
 
     @Test
-    void aFaultThatExcusesLogLinesEndsTheSharing() throws IOException {
-        LogRules.Allowed afterKill = new LogRules.Allowed(Pattern.compile("panic"), Set.of("kill"), true, "it may");
-        LogRules rules = LogRules.general().with(List.of(), List.of(afterKill));
-        assertTrue(ReusePolicy.excusesLogLines(scenario(SCENARIO), rules));
-        assertFalse(ReusePolicy.excusesLogLines(scenario(SCENARIO.replace("kill n1", "pause n1")), rules));
+    void aCrashAfterAScenarioKeepsTheClusterForTheNextOne() throws IOException {
+        SystemUnderTest first = lease("first");
+        log("panic: judged and excused\n");
+        first.fetchLogs();
+        cluster.passed(true);
+        assertFalse(cluster.hasUnjudgedFailure());
+        log("panic: late\n");
+        assertTrue(cluster.hasUnjudgedFailure());
+        lease("second").fetchLogs();
+        assertEquals("panic: late\n", logOf("second"));
     }
 
     private SystemUnderTest lease(String name) throws IOException {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -70,21 +69,10 @@ final class FaultTimelineTest {
         assertEquals(List.of(10L, 30L), List.of(attempt.fromNanos(), attempt.toNanos()));
         List<String> nodes = List.of("n1", "n2", "n3");
         assertEquals(MajorityHealth.Health.HAMPERED, MajorityHealth.during(nodes, timeline.attempts()));
-        assertEquals(Set.of("torn-write"), timeline.verbs().at("n1"));
+
         timeline.loses("n3");
         assertTrue(MajorityHealth.stretches(nodes, timeline.attempts(), 0, 1_000_000_000_000L)
                 .isEmpty());
-    }
-
-    @Test
-    void whatIsForgottenOrWasGivenUpExcusesComplaintsInARunWithoutEnd() {
-        timeline = new FaultTimeline(true);
-        add(1, FaultLog.Phase.INSTALLED, true, null);
-        add(1, FaultLog.Phase.HEALED, true, null);
-        giveUp();
-        assertEquals(Set.of("block", "torn-write"), timeline.verbs().all());
-        assertEquals(Set.of("block"), timeline.verbs().at("n3"));
-        assertEquals(Set.of(), timeline.verbs().at("n4"));
     }
 
     private void giveUp() {

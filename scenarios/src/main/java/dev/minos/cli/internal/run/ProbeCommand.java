@@ -5,9 +5,12 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trees;
+import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.ReadMode;
@@ -23,6 +26,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -108,6 +112,7 @@ public final class ProbeCommand implements Callable<Integer> {
                 faults.list();
                 if (triesFaults) {
                     faults.tryEach(system.cluster(), directory);
+                    requireNoCrash(system, directory);
                 }
             }
         } catch (IOException e) {
@@ -150,25 +155,35 @@ public final class ProbeCommand implements Callable<Integer> {
                 system.capabilities().stream().map(Capability::name).sorted().toList();
         terminal.println("capabilities: " + (capabilities.isEmpty() ? "none" : String.join(", ", capabilities)));
         Printer printer = new Printer(terminal);
-        if (!ForwardingSystem.find(system, Probeable.class)
+        boolean isComplete = ForwardingSystem.find(system, Probeable.class)
                 .orElseThrow()
-                .probe(printer::exchanged, printer::warned, () -> false)) {
-            system.fetchLogs();
-            throw new IOException(whyAborted(system, directory));
+                .probe(printer::exchanged, printer::warned, () -> false);
+        requireNoCrash(system, directory);
+        if (!isComplete) {
+            throw new IOException(String.valueOf(system.loss()));
         }
         terminal.println();
         terminal.println(file + " matches the store: " + printer.exchanges + " requests, " + printer.warnings
                 + (printer.warnings == 1 ? " warning." : " warnings."));
     }
 
-    private static String whyAborted(SystemUnderTest system, RunDirectory directory) {
+    /** The probe has no record of its operations, so it allows each line that the file allows after one. */
+    private static void requireNoCrash(SystemUnderTest system, RunDirectory directory) throws IOException {
+        system.fetchLogs();
         if (system.crashes().isEmpty()) {
-            return String.valueOf(system.loss());
+            List<ProcessEvent> operations = List.of(new ProcessEvent(ProcessEvent.Kind.FAULT_HERE, 0, 0, 0, "admin"));
+            Collection<Clause> lines = new LogScan(directory.nodes(), system.logRules(), node -> operations)
+                    .crashes(system.nodes())
+                    .values();
+            if (lines.isEmpty()) {
+                return;
+            }
+            throw new IOException("During the probe, " + lines.iterator().next().sentence());
         }
         NodeProcess.Exit exit = system.crashes().get(0);
-        return "Node " + exit.node() + " crashed during the probe (exit code " + exit.code() + "): "
+        throw new IOException("Node " + exit.node() + " crashed during the probe (exit code " + exit.code() + "): "
                 + new NodeOutput(directory.nodes().resolve(exit.node())).lastWords()
-                + (exit.code() == 0 ? " (A node must stay in the foreground.)" : "");
+                + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
     }
 
     /** Prints every exchange, but one that repeats while the preflight waits only once. */

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Progress;
@@ -13,7 +15,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
-import dev.minos.scenario.internal.verdict.FaultVerbs;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -41,12 +42,12 @@ final class NodeFailuresTest {
 
     private final List<String> log = new ArrayList<>(List.of("ready"));
     private final List<NodeProcess.Exit> exits = new ArrayList<>();
-    private final FaultVerbs faults = new FaultVerbs();
+    private final List<ProcessEvent> events = new ArrayList<>();
     private final RunState state = new RunState();
     private long nanos;
     private Duration fetching = Duration.ZERO;
     private SystemUnderTest system;
-    private NodeFailures complaints;
+    private NodeFailures failures;
 
     @BeforeEach
     void start(@TempDir Path home) throws IOException {
@@ -68,7 +69,8 @@ final class NodeFailuresTest {
         Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, "soak", "run", (scenario, where) -> system, display);
         Scenario soak = Catalogue.scenario("soak").orElseThrow();
-        complaints = new NodeFailures(new RunFacts(soak, setup, directory, Instant.EPOCH, () -> nanos), system, state);
+        failures = new NodeFailures(
+                new RunFacts(soak, setup, directory, Instant.EPOCH, () -> nanos), system, state, node -> events);
     }
 
     @Test
@@ -99,7 +101,7 @@ final class NodeFailuresTest {
     void eachLineHasItsOwnMinuteToBeExcused() {
         log.add("panic: disk");
         assertFalse(endsAt(1));
-        faults.add("disk-full n1", List.of("n1"));
+        events.add(new ProcessEvent(Kind.FAULT_HERE, 0, 0, 1, "disk-full n1"));
         log.add("panic: no");
         assertFalse(endsAt(61));
     }
@@ -108,7 +110,7 @@ final class NodeFailuresTest {
     void neitherWhatWasExcusedLaterCountsNorWhatTheSignalDid() throws Exception {
         log.add("panic: disk");
         assertFalse(endsAt(1));
-        faults.add("disk-full n1", List.of("n1"));
+        events.add(new ProcessEvent(Kind.FAULT_HERE, 0, 0, 1, "disk-full n1"));
         state.interrupt();
         log.add("panic: interrupted");
         assertFalse(endsAt(2));
@@ -126,13 +128,13 @@ final class NodeFailuresTest {
 
     private boolean endsAt(int second) {
         nanos = Duration.ofSeconds(second).toNanos();
-        return complaints.isReasonToEnd(faults);
+        return failures.isReasonToEnd();
     }
 
     private List<String> stopped() throws IOException, InterruptedException {
         state.interrupt();
         system.fetchLogs();
-        return complaints.atTheEnd(system.crashes(), faults).stream()
+        return failures.atTheEnd(system.crashes()).stream()
                 .map(Clause::sentence)
                 .toList();
     }

@@ -9,11 +9,13 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Scope;
 import dev.minos.fault.Target.Role;
+import dev.minos.fault.internal.life.RecoveryDeadline;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.launch.Statuses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Runs an operation at one node after the other. Other faults may interrupt it, and a failed attempt seldom shows whether
  * it has reached the store. So it is repeated, and counts as injected only once the store has confirmed it.
  */
-public final class OperationEffect implements Effect {
+public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
     private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+
+    /** The time for one more attempt on a cluster that has missed its deadline. */
+    private static final Duration LAST_ATTEMPT = Duration.ofSeconds(3);
 
     private final Operation operation;
     private final Site site;
@@ -37,6 +42,8 @@ public final class OperationEffect implements Effect {
     private final List<String> begun = new ArrayList<>();
 
     private final SortedMap<String, String> facts = new TreeMap<>();
+    private RecoveryDeadline recovery = new RecoveryDeadline();
+    private @Nullable IOException undoFailure;
 
     /** A cluster with its operations, and the means to run their commands. */
     public record Site(Map<String, Operation> operations, Cluster cluster, Nodes nodes, Statuses commands) {
@@ -59,6 +66,11 @@ public final class OperationEffect implements Effect {
         this.operation = operation;
         this.site = site;
         this.targets = targets;
+    }
+
+    @Override
+    public void share(RecoveryDeadline deadline) {
+        recovery = deadline;
     }
 
     @Override
@@ -129,10 +141,12 @@ public final class OperationEffect implements Effect {
         Map<String, String> values = new HashMap<>(site.nodes().values(node));
         String leader = step.needsLeader() ? leader() : node;
         site.nodes().values(leader).forEach((name, value) -> values.putIfAbsent(Operation.LEADER + name, value));
+        Duration timeout =
+                recovery.isMissed() ? Collections.min(List.of(LAST_ATTEMPT, operation.timeout())) : operation.timeout();
         if (step.command() != null) {
-            site.commands().run(step.command(), values, operation.timeout());
+            site.commands().run(step.command(), values, timeout);
         } else if (step.request() != null) {
-            step.request().send(site.nodes(), node, step.toLeader() ? leader : node, values, operation.timeout());
+            step.request().send(site.nodes(), node, step.toLeader() ? leader : node, values, timeout);
         }
     }
 
@@ -150,10 +164,7 @@ public final class OperationEffect implements Effect {
                 if (System.nanoTime() - deadline > 0
                         || site.nodes().hasCrashed()
                         || Thread.currentThread().isInterrupted()) {
-                    throw new IOException(
-                            what + " was not confirmed within " + Durations.text(operation.timeout()) + ": "
-                                    + e.getMessage(),
-                            e);
+                    throw unconfirmed(what, e);
                 }
             }
             LockSupport.parkNanos(PAUSE_NANOS);
@@ -171,23 +182,35 @@ public final class OperationEffect implements Effect {
         facts.clear();
         Operation.Step undo = operation.undo();
         for (String node : List.copyOf(begun)) {
-            try {
-                if (undo != null) {
-                    facts.put(node, repeat("'undo'", () -> run(undo, node)));
+            if (undo != null) {
+                recovery.await(this, () -> tryUndo(undo, node) || site.nodes().hasCrashed(), operation.timeout());
+                if (undoFailure != null) {
+                    throw unconfirmed("'undo'", undoFailure);
                 }
-            } catch (CannotInjectException e) {
-                throw new IOException(e);
+                facts.put(node, "'undo' succeeded");
             }
             begun.remove(node);
-            long deadline = System.nanoTime() + operation.timeout().toNanos();
             // A node that stays away is a matter for the final checks, which make it the store's failure.
-            while (site.nodes().isRunning(node)
-                    && !site.cluster().isUp(node)
-                    && System.nanoTime() - deadline < 0
-                    && !Thread.currentThread().isInterrupted()) {
-                LockSupport.parkNanos(PAUSE_NANOS);
-            }
+            recovery.await(
+                    this, () -> !site.nodes().isRunning(node) || site.cluster().isUp(node), operation.timeout());
         }
+    }
+
+    private boolean tryUndo(Operation.Step undo, String node) {
+        try {
+            run(undo, node);
+            undoFailure = null;
+        } catch (IOException e) {
+            undoFailure = e;
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        return undoFailure == null;
+    }
+
+    private IOException unconfirmed(String what, IOException latest) {
+        return new IOException(
+                what + " was not confirmed within " + Durations.text(operation.timeout()) + ": " + latest.getMessage(),
+                latest);
     }
 
     @Override

@@ -1,0 +1,235 @@
+package dev.minos.fault.internal.life;
+
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies the exits and the crash lines of one node. The result is a pure function of the node's events, and an
+ * instance is the state of that function after some of them. It belongs to one thread at a time.
+ *
+ * <p>A process is excused if it met an injected error and has not served normally since, whatever it logs. Its successor
+ * inherits no excuse, so it must recover. Damaged files excuse every process that starts on them, because it may read them
+ * at any time. A process that starts while it cannot reach its peers may give up, but not by a signal. A segmentation
+ * fault is never excused. SIGBUS can be, because the kernel reports an I/O error in a mapped file with it.
+ */
+public final class ExitRule {
+    /** A process that has begun to shut down may still acknowledge writes for a moment. */
+    private static final Duration WRITING = Duration.ofSeconds(2);
+
+    /** A status is weaker evidence than a write, but a replica may offer no other. */
+    private static final Duration FOLLOWING = Duration.ofSeconds(5);
+
+    private static final int SIGSEGV = 139;
+
+    /** The exit codes of SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV and SIGSYS. */
+    private static final Set<Integer> FATAL = Set.of(132, 133, 134, 135, 136, SIGSEGV, 159);
+
+    private static final Pattern SEGMENTATION_FAULT =
+            Pattern.compile("(?i)\\bSIGSEGV\\b|segmentation (fault|violation)|\\bsignal:? 11\\b");
+
+    /** The faults that are active, or after whose healing the node has yet to serve normally, by their numbers. */
+    private final Map<Integer, Excuse> faults = new LinkedHashMap<>();
+
+    private final Set<Integer> requestedCodes = new HashSet<>();
+    private @Nullable Excuse error;
+    private @Nullable String cutOffBy;
+    private boolean hasRun;
+    private boolean isRestarting;
+    private boolean isJoining;
+    private boolean isDamaged;
+    private boolean startedDamaged;
+
+    public enum Verdict {
+        REQUESTED,
+        EXCUSED,
+        CRASH
+    }
+
+    /** @param excuse a phrase that names the excuse, such as "after 'disk-full'"; otherwise empty */
+    public record Judgement(Verdict verdict, String excuse) {
+        static final Judgement REQUESTED = new Judgement(Verdict.REQUESTED, "");
+        static final Judgement CRASH = new Judgement(Verdict.CRASH, "");
+
+        private static Judgement excused(String excuse) {
+            return new Judgement(Verdict.EXCUSED, excuse);
+        }
+
+        public boolean isCrash() {
+            return verdict == Verdict.CRASH;
+        }
+    }
+
+    /** An error or a fault, and the first signs of service since it ended. */
+    private static final class Excuse {
+        final ProcessEvent cause;
+        final Map<Kind, Long> firstNanos = new EnumMap<>(Kind.class);
+        boolean hasEnded;
+
+        Excuse(ProcessEvent cause) {
+            this.cause = cause;
+            this.hasEnded = cause.kind() == Kind.MET_ERROR;
+        }
+
+        boolean expiresAt(ProcessEvent sign) {
+            Long first = firstNanos.get(sign.kind());
+            return first != null && sign.nanos() - first >= (sign.kind() == Kind.WROTE ? WRITING : FOLLOWING).toNanos();
+        }
+
+        boolean notes(ProcessEvent sign) {
+            return hasEnded && firstNanos.putIfAbsent(sign.kind(), sign.nanos()) == null;
+        }
+
+        Judgement judgement() {
+            return Judgement.excused("after '" + cause.fault() + "'");
+        }
+    }
+
+    ExitRule() {}
+
+    /** Whether the exit code is that of a signal which a program raises against itself. */
+    public static boolean isFatal(int code) {
+        return FATAL.contains(code);
+    }
+
+    /** Judges every exit among the events. */
+    public static Map<ProcessEvent, Judgement> ofExits(List<ProcessEvent> events) {
+        Map<ProcessEvent, Judgement> exits = new LinkedHashMap<>();
+        ExitRule rule = new ExitRule();
+        for (ProcessEvent event : events) {
+            rule.apply(event);
+            if (event.kind() == Kind.EXITED) {
+                exits.put(event, rule.ofExit(event.number()));
+            }
+        }
+        return exits;
+    }
+
+    /**
+     * Judges a line that looks like a crash.
+     *
+     * @param endByte where the line ends in the log
+     * @param allows whether the store's description allows the line after the fault of this event
+     */
+    public static Judgement ofLine(
+            List<ProcessEvent> events, String line, long endByte, Predicate<ProcessEvent> allows) {
+        if (SEGMENTATION_FAULT.matcher(line).find()) {
+            return Judgement.CRASH;
+        }
+        ExitRule rule = new ExitRule();
+        events.stream().filter(event -> event.logBytes() < endByte).forEachOrdered(rule::apply);
+        return rule.injectedError()
+                .or(() -> rule.faults.values().stream()
+                        .filter(fault -> allows.test(fault.cause))
+                        .findFirst()
+                        .map(Excuse::judgement))
+                .or(() -> rule.cutOffBy == null ? Optional.empty() : excusedExitAfter(events, endByte))
+                .orElse(Judgement.CRASH);
+    }
+
+    /** The lines of a process that cannot reach its peers are excused only if it does give up. */
+    private static Optional<Judgement> excusedExitAfter(List<ProcessEvent> events, long endByte) {
+        return ofExits(events).entrySet().stream()
+                .filter(exit -> exit.getKey().logBytes() >= endByte)
+                .findFirst()
+                .map(Map.Entry::getValue)
+                .filter(exit -> exit.verdict == Verdict.EXCUSED);
+    }
+
+    /** Judges an exit of the current process. Many stores respond to SIGTERM with 1 or 143, so those count as requested. */
+    Judgement ofExit(int code) {
+        if (code == SIGSEGV) {
+            return Judgement.CRASH;
+        }
+        if (isFatal(code)) {
+            return injectedError().orElse(Judgement.CRASH);
+        }
+        if (requestedCodes.contains(code) || requestedCodes.contains(ProcessEvent.ANY_CODE)) {
+            return Judgement.REQUESTED;
+        }
+        String peers =
+                cutOffBy != null ? "on a start during '" + cutOffBy + "'" : isJoining ? "before it had joined" : null;
+        return injectedError().orElse(peers == null ? Judgement.CRASH : Judgement.excused(peers));
+    }
+
+    private Optional<Judgement> injectedError() {
+        return Optional.ofNullable(
+                error != null ? error.judgement() : startedDamaged ? Judgement.excused("on its damaged files") : null);
+    }
+
+    /** Returns false if the event can change no judgement, so that it need not be kept. */
+    boolean apply(ProcessEvent event) {
+        boolean matters = true;
+        switch (event.kind()) {
+            case STARTED -> start();
+            case SIGTERM, SIGKILL -> requestedCodes.add(ProcessEvent.ANY_CODE);
+            case EXIT_REQUESTED -> requestedCodes.add(event.number());
+            case EXITED -> isRestarting = false;
+            case MET_ERROR -> {
+                matters = error == null || !error.firstNanos.isEmpty();
+                error = matters ? new Excuse(event) : error;
+            }
+            case DAMAGED, REPAIRED -> isDamaged = event.kind() == Kind.DAMAGED;
+            case JOINING -> isJoining = true;
+            case CUT_OFF -> {
+                matters = isRestarting && cutOffBy == null;
+                cutOffBy = matters ? event.fault() : cutOffBy;
+            }
+            case FAULT_HERE, FAULT_ELSEWHERE -> faults.put(event.number(), new Excuse(event));
+            case HEALED -> Optional.ofNullable(faults.get(event.number())).ifPresent(fault -> fault.hasEnded = true);
+            case CAME_UP -> {
+                matters = isRestarting;
+                cutOffBy = matters ? null : cutOffBy;
+                isRestarting = false;
+            }
+            case WROTE, FOLLOWED -> matters = serve(event);
+        }
+        return matters;
+    }
+
+    private void start() {
+        // The time for a shutdown belonged to the previous process, so one sign of service is enough here.
+        faults.values().removeIf(fault -> !fault.firstNanos.isEmpty());
+        requestedCodes.clear();
+        error = null;
+        cutOffBy = null;
+        isJoining = false;
+        isRestarting = hasRun;
+        hasRun = true;
+        startedDamaged = isDamaged;
+    }
+
+    private boolean serve(ProcessEvent sign) {
+        boolean matters = faults.values().removeIf(fault -> fault.expiresAt(sign));
+        for (Excuse fault : faults.values()) {
+            matters |= fault.notes(sign);
+        }
+        if (error != null && error.expiresAt(sign)) {
+            error = null;
+            return true;
+        }
+        return (error != null && error.notes(sign)) || matters;
+    }
+
+    /** Whether a sign of service could change a judgement. */
+    boolean awaitsService() {
+        return isRestarting || error != null || !faults.isEmpty();
+    }
+
+    boolean hasMetError() {
+        return error != null;
+    }
+
+    boolean isDamaged() {
+        return isDamaged;
+    }
+}

@@ -1,0 +1,364 @@
+package dev.minos.fault.internal.life;
+
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Disk;
+import dev.minos.fault.Effect;
+import dev.minos.fault.Fault;
+import dev.minos.fault.NodeProcess;
+import dev.minos.fault.Renewal;
+import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.Threads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restarts the nodes of a cluster whose exit was no crash, as its operator would, unless a fault holds them down. It also
+ * tells each {@link ProcessLog} of the faults and of the node's service. Safe for use by many threads.
+ */
+public final class Supervisor implements AutoCloseable {
+    private static final Duration PERIOD = Duration.ofMillis(100);
+
+    /** A node that gives up at every start is restarted no more often than this. */
+    private static final Duration BACK_OFF = Duration.ofSeconds(1);
+
+    /** How long the next fault waits for a restarted node, and for a replaced one, which is sent the whole state. */
+    private static final Duration RESTARTED = Duration.ofSeconds(5);
+
+    private static final Duration JOINED = Duration.ofSeconds(60);
+
+    /** The cluster counts as taking writes for so long after it has acknowledged one. */
+    private static final Duration WRITING = Duration.ofSeconds(1);
+
+    private final Cluster cluster;
+    private final Map<String, ProcessLog> logs = new ConcurrentHashMap<>();
+    private final Map<String, NodeProcess> processes = new ConcurrentHashMap<>();
+    private final Map<Effect, Hold> holds = new ConcurrentHashMap<>();
+    private final Map<String, Integer> taken = new ConcurrentHashMap<>();
+    private final AtomicInteger numbers = new AtomicInteger();
+    private final AtomicInteger restarts = new AtomicInteger();
+    private final Map<String, Duration> starting = new ConcurrentHashMap<>();
+    private final Thread thread = Threads.daemon("supervisor", this::supervise);
+    private volatile Supplier<List<String>> members;
+    private volatile Set<String> loggedVerbs = Set.of();
+    private volatile RecoveryDeadline deadline = new RecoveryDeadline();
+    private volatile Duration startTime = Duration.ZERO;
+    private volatile long wroteNanos = System.nanoTime() - WRITING.toNanos();
+    private volatile @Nullable Exception failure;
+    private volatile boolean isClosed;
+
+    /** An active fault, the nodes that it holds down, and those that it keeps from their peers. */
+    private record Hold(int number, Fault fault, List<String> held, List<String> cutOff) {}
+
+    /** Until {@link #start}, it restarts a node only when a fault of that node is healed. */
+    public Supervisor(Cluster cluster) {
+        this.cluster = cluster;
+        this.members = cluster::nodes;
+    }
+
+    /**
+     * Begins to watch a cluster that has started.
+     *
+     * @param verbs those of the faults after which the store's description allows some lines
+     * @param logOf the log of a node that is no process of the testbed
+     * @param took how long the start took; a restart may take as long
+     */
+    public void start(
+            Supplier<List<String>> currentMembers, Set<String> verbs, Function<String, Path> logOf, Duration took) {
+        startTime = took;
+        members = currentMembers;
+        loggedVerbs = Set.copyOf(verbs);
+        for (String node : cluster.nodes()) {
+            process(node).ifPresent(process -> processes.put(node, process));
+            logs.put(node, process(node).map(NodeProcess::lives).orElseGet(() -> new ProcessLog(logOf.apply(node))));
+        }
+        thread.start();
+    }
+
+    private Optional<NodeProcess> process(String node) {
+        try {
+            return Optional.ofNullable(cluster.process(node));
+        } catch (RuntimeException hasNoProcesses) {
+            return Optional.empty();
+        }
+    }
+
+    public List<ProcessEvent> events(String node) {
+        return Optional.ofNullable(logs.get(node)).map(ProcessLog::events).orElse(List.of());
+    }
+
+    /** The node's events since the previous call, so that one run reports each. */
+    public List<ProcessEvent> takeEvents(String node) {
+        List<ProcessEvent> all = events(node);
+        return all.subList(Objects.requireNonNullElse(taken.put(node, all.size()), 0), all.size());
+    }
+
+    /** Begins a run, whose cluster has this time to recover from a fault. */
+    public void allow(Duration recovery) {
+        deadline = new RecoveryDeadline(recovery, startTime);
+    }
+
+    public RecoveryDeadline deadline() {
+        return deadline;
+    }
+
+    /** Notes a request that the node has served. */
+    public void served(String node, long requestedNanos) {
+        saw(node, Kind.CAME_UP, requestedNanos);
+    }
+
+    public void wrote(String node, long requestedNanos) {
+        wroteNanos = System.nanoTime();
+        saw(node, Kind.WROTE, requestedNanos);
+    }
+
+    /** Notes a status in which the node was ready. A store may report that while it still looks for its peers. */
+    public void wasReady(String node, long requestedNanos) {
+        if (!isCutOff(node)) {
+            served(node, requestedNanos);
+        }
+        if (requestedNanos - wroteNanos < WRITING.toNanos()) {
+            saw(node, Kind.FOLLOWED, requestedNanos);
+        }
+    }
+
+    private void saw(String node, Kind sign, long requestedNanos) {
+        ProcessLog log = logs.get(node);
+        if (log != null) {
+            log.saw(sign, requestedNanos);
+        }
+    }
+
+    private boolean isCutOff(String node) {
+        return holds.values().stream().anyMatch(hold -> hold.cutOff.contains(node));
+    }
+
+    /** To be called before a fault is injected. If it can take nodes down, they stay down until {@link #release}. */
+    public void hold(Fault fault, Effect effect) {
+        Optional<FaultKind> kind = FaultKind.find(fault.line());
+        Hold hold = new Hold(
+                numbers.incrementAndGet(),
+                fault,
+                kind.filter(FaultKind::holdsNodesDown).isPresent() ? effect.nodes() : List.of(),
+                logs.keySet().stream()
+                        .filter(node -> cutsOff(fault, effect, node))
+                        .toList());
+        holds.put(effect, hold);
+        deadline.injecting(effect);
+        if (effect instanceof RecoveryDeadline.Shared waiting) {
+            waiting.share(deadline);
+        }
+        logs.forEach((node, log) -> {
+            if (hold.cutOff.contains(node)) {
+                log.cutOffBy.add(fault.line());
+            }
+            if (allowsLines(fault)) {
+                log.add(
+                        effect.nodes().contains(node) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE,
+                        hold.number,
+                        fault.line());
+            }
+        });
+    }
+
+    /** Of the failpoints that fail, only that of the log damages anything. The others reject messages. */
+    private boolean allowsLines(Fault fault) {
+        return loggedVerbs.contains(FaultKind.verbOf(fault.line()))
+                && (FaultKind.of(fault) != FaultKind.FAIL || Targets.isLogSync(fault));
+    }
+
+    /** Whether the fault hits a link of the node, or stops a service or so many other nodes that no majority is left. */
+    private boolean cutsOff(Fault fault, Effect effect, String node) {
+        List<String> hit = effect.nodes();
+        if (Impact.of(fault.line()).stopsNodes()) {
+            Set<String> stopped = new HashSet<>(hit);
+            holds.values().stream()
+                    .filter(other -> Impact.of(other.fault.line()).stopsNodes())
+                    .forEach(other -> stopped.addAll(other.held));
+            stopped.remove(node);
+            return !hit.contains(node)
+                    && (2 * stopped.size() >= logs.size() || !logs.keySet().containsAll(hit));
+        }
+        return effect.links().stream()
+                .anyMatch(link -> link.from().equals(node) || link.to().equals(node));
+    }
+
+    /** To be called when a fault has been undone. Returns the nodes that had exited by themselves and now start. */
+    public List<String> release(Effect effect) throws IOException {
+        Hold hold = holds.get(effect);
+        List<String> started = new ArrayList<>();
+        if (hold == null) {
+            return started;
+        }
+        try {
+            for (String node :
+                    Impact.of(hold.fault.line()).mayStartNodesOnHealing() ? effect.nodes() : List.<String>of()) {
+                NodeProcess process = process(node).orElse(null);
+                if (process != null && restart(process, () -> true)) {
+                    started.add(node);
+                }
+            }
+            return started;
+        } finally {
+            logs.forEach((node, log) -> {
+                if (hold.cutOff.contains(node)) {
+                    log.refresh();
+                    log.cutOffBy.remove(hold.fault.line());
+                }
+                if (allowsLines(hold.fault)) {
+                    log.add(Kind.HEALED, hold.number, hold.fault.line());
+                }
+            });
+            holds.remove(effect);
+            deadline.healed(effect);
+        }
+    }
+
+    private void supervise() {
+        while (!isClosed) {
+            logs.values().forEach(ProcessLog::refresh);
+            // Replacing a node changes the members, which must not begin amid other faults.
+            bringBack(holds::isEmpty);
+            LockSupport.parkNanos(PERIOD.toNanos());
+        }
+    }
+
+    /** Waits for the nodes that have exited, which the next fault would otherwise take for running. */
+    public void catchUp() {
+        bringBack(() -> true);
+        starting.forEach((node, patience) -> {
+            NodeProcess process = cluster.process(node);
+            boolean ignored = Waiting.until(
+                    () -> !process.isAlive()
+                            || isHeld(node)
+                            || isCutOff(node)
+                            || (patience.equals(JOINED) ? Renewal.isDone(cluster, node) : cluster.isUp(node)),
+                    patience.minus(process.lives().sinceStart()));
+            starting.remove(node);
+        });
+    }
+
+    private synchronized void bringBack(BooleanSupplier mayReplace) {
+        processes.forEach((node, process) -> {
+            BooleanSupplier isDue = () -> !isClosed
+                    && !isHeld(node)
+                    && Objects.requireNonNull(logs.get(node)).sinceStart().compareTo(BACK_OFF) > 0;
+            try {
+                if (restart(process, isDue)) {
+                    starting.put(node, RESTARTED);
+                    failure = null;
+                } else if (isDue.getAsBoolean() && isLost(process) && mayReplace.getAsBoolean() && replace(node)) {
+                    starting.put(node, JOINED);
+                }
+            } catch (IOException | RuntimeException e) {
+                failure = e;
+            }
+        });
+    }
+
+    private boolean isHeld(String node) {
+        return holds.values().stream().anyMatch(hold -> hold.held.contains(node));
+    }
+
+    private boolean restart(NodeProcess process, BooleanSupplier isDue) throws IOException {
+        if (!isDue.getAsBoolean() || !hasExited(process)) {
+            return false;
+        }
+        synchronized (process) {
+            if (!isDue.getAsBoolean() || !hasExited(process) || isLost(process)) {
+                return false;
+            }
+            restarts.incrementAndGet();
+            startUnlessAlive(cluster, process.name());
+            return true;
+        }
+    }
+
+    private boolean replace(String node) {
+        try {
+            Renewal.of(cluster, node);
+            restarts.incrementAndGet();
+            return true;
+        } catch (IOException e) {
+            // The cluster cannot change its members, or has no leader yet. The node counts as lost meanwhile.
+            return false;
+        }
+    }
+
+    /** Takes the process's lock, since the healing of another fault may start the node too. */
+    public static void startUnlessAlive(Cluster cluster, String node) throws IOException {
+        NodeProcess process = cluster.process(node);
+        synchronized (process) {
+            if (!process.isAlive()) {
+                Optional.ofNullable(cluster.nodes().contains(node) ? cluster.disk(node) : null)
+                        .map(Disk::steps)
+                        .ifPresent(DiskSteps::restarted);
+                process.start();
+            }
+        }
+    }
+
+    private boolean hasExited(NodeProcess process) {
+        return process.wasEnded() && process.endedByItself() && members.get().contains(process.name());
+    }
+
+    /** Another start would meet the same damage again. */
+    private boolean isLost(NodeProcess process) {
+        return process.isDamaged() && hasExited(process) && !process.lives().hasMetError();
+    }
+
+    /** The nodes that do not run with the files that a fault has damaged, and that have not been replaced. */
+    public synchronized List<String> lost() {
+        return processes.values().stream()
+                .filter(this::isLost)
+                .map(NodeProcess::name)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether a node is lost and cannot be replaced. */
+    public boolean hasLost() {
+        return !Renewal.isPossible(cluster) && !lost().isEmpty();
+    }
+
+    /**
+     * Counts the exits that were followed by a restart, or are about to be.
+     *
+     * @throws IOException if the latest restart has failed
+     */
+    public synchronized long exits() throws IOException {
+        Exception latest = failure;
+        if (latest != null) {
+            throw new IOException("A node could not be restarted: " + latest.getMessage(), latest);
+        }
+        return restarts.get()
+                + processes.values().stream().filter(this::hasExited).count();
+    }
+
+    /** To be called before the nodes are stopped. */
+    @Override
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        Threads.join(thread, JOINED);
+    }
+}
