@@ -1,5 +1,5 @@
 name: disk-errors
-description: A store that aborts on purpose after a disk error must return with all its writes.
+description: A store that stops on purpose after a disk error, or is asked to stop, must return with all its writes.
 nodes: 1
 workload:
   keys: 20
@@ -8,4 +8,6 @@ workload:
 plan:
   - '1s +2s disk-error n1 fsync 100%'
   - 'then 0s +2s on write within 30s: disk-error n1 write 100%'
+  - 'then 4s +200ms on write within 30s: stop n1'
+  - 'then 0s +200ms on write within 30s: roll n1'
 expect: {consistent: linearizable}

@@ -77,6 +77,7 @@ final class ArchitectureTest {
             "fault.internal.life",
             // The table of faults.
             "fault.internal.kind",
+            "fault.internal.effect.Futility",
             // Readers of formats.
             "kv.client.internal.sse.EventParser",
             "kv.internal.pem",

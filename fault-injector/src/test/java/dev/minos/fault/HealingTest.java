@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.life.ProcessLog;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +61,8 @@ final class HealingTest {
             return (NodeProcess) Proxy.newProxyInstance(
                     NodeProcess.class.getClassLoader(),
                     new Class<?>[] {NodeProcess.class},
-                    (proxy, method, arguments) -> false);
+                    (proxy, method, arguments) ->
+                            method.getName().equals("lives") ? new ProcessLog(Path.of("absent.log")) : false);
         }
     };
 

@@ -100,7 +100,7 @@ public final class SuiteRun {
             boolean sharesWithNext = sharesWithNext(results.size());
             chooseCluster(scenario, sharesWithNext);
             RunResult result = interrupted ? notRun(scenario) : one(scenario);
-            if (shared != null && !(sharesWithNext && shared.isClean())) {
+            if (shared != null && !(sharesWithNext && shared.isKept())) {
                 stopSharedCluster();
             }
             results.add(result);

@@ -3,7 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
-import dev.minos.fault.internal.kind.Futility;
+import dev.minos.fault.internal.effect.Futility;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;

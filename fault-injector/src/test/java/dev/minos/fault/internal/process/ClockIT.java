@@ -15,7 +15,7 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.Tools;
-import dev.minos.fault.internal.kind.Futility;
+import dev.minos.fault.internal.effect.Futility;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -215,7 +215,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
     }
 
     /** Whether the next scenario of a suite is to run here: nothing could change its result, or it must report a crash. */
-    public boolean isClean() {
+    public boolean isKept() {
         SystemUnderTest system = system();
         return system != null && lastPassed && (system.unexplained().isEmpty() || hasUnjudgedFailure());
     }

@@ -87,7 +87,7 @@ final class SharedClusterTest {
     }
 
     @Test
-    void aFailureThatTheSystemFindsItselfShowsThroughALeaseAndEndsTheSharing() throws IOException {
+    void aFailureThatTheSystemFindsItselfShowsThroughALeaseAndIsKeptForTheNextScenario() throws IOException {
         List<Clause> failures = new ArrayList<>();
         final class Reporting extends ForwardingSystem implements FailureSource {
             Reporting() {
@@ -108,12 +108,12 @@ final class SharedClusterTest {
         Path file = Files.writeString(root.resolve("first.yaml"), SCENARIO);
         SystemUnderTest lease = shared.make(ScenarioFile.read(file), new RunDirectory(root));
         shared.passed(true);
-        assertTrue(shared.isClean());
+        assertFalse(shared.hasUnjudgedFailure());
 
         failures.add(Clause.Kind.OTHER.saying("n1 sent a malformed message"));
 
         assertEquals(failures, FailureSource.failuresOf(lease));
-        assertFalse(shared.isClean());
+        assertTrue(shared.hasUnjudgedFailure() && shared.isKept());
     }
 
     @Test
@@ -149,9 +149,9 @@ final class SharedClusterTest {
     void aScenarioThatDidNotPassGetsTheDataAndEndsTheSharing() throws IOException {
         lease("first");
         cluster.passed(true);
-        assertTrue(cluster.isClean());
+        assertTrue(cluster.isKept());
         lease("second");
-        assertFalse(cluster.isClean());
+        assertFalse(cluster.isKept());
         cluster.close();
         assertFalse(Files.exists(root.resolve("first/nodes/n1/data")));
         assertTrue(Files.exists(root.resolve("second/nodes/n1/data")));

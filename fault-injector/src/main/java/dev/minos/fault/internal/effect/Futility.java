@@ -1,10 +1,9 @@
-package dev.minos.fault.internal.kind;
+package dev.minos.fault.internal.effect;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.ClockFault;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.effect.ClockEffect;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
