@@ -63,6 +63,10 @@ public final class Injector implements AutoCloseable {
         events = source;
     }
 
+    void awaitRestarts() {
+        supervisor.catchUp();
+    }
+
     Events events() {
         return events;
     }
@@ -83,6 +87,7 @@ public final class Injector implements AutoCloseable {
 
     /** The same with its own random source. */
     public Injection inject(Fault intent, Random chance) {
+        awaitRestarts();
         return inject(intent, chance, List.of(), null, () -> {});
     }
 
@@ -91,9 +96,7 @@ public final class Injector implements AutoCloseable {
      * @param struck runs when the fault is in place, before it is verified
      */
     Injection inject(Fault intent, Random chance, List<String> named, FaultLog.@Nullable Armed armed, Runnable struck) {
-        if (armed == null) {
-            supervisor.catchUp();
-        }
+
         int id = ids.incrementAndGet();
         Fault fault = intent;
         String problem = Services.problem(intent, cluster.services());

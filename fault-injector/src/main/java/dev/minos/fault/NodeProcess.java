@@ -18,7 +18,6 @@ import java.util.OptionalInt;
  * <p>Signals go to the process and to everything that it started. Standard output and error are appended to the log.
  */
 public interface NodeProcess extends AutoCloseable {
-
     /** How to start the node. The environment is added to the testbed's own. */
     record Spec(String name, List<String> command, Map<String, String> environment, Path directory, Path log) {
         public Spec {

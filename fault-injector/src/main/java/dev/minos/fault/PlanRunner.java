@@ -221,6 +221,7 @@ public final class PlanRunner {
         }
 
         private void strike() {
+            injector.awaitRestarts();
             beforehand.accept(step.fault());
             if (!isOver.getAsBoolean()) {
                 hold(inject(null));
@@ -237,6 +238,7 @@ public final class PlanRunner {
             Injection injection;
             try (Events.Watch watch = injector.events().watch(trigger)) {
                 isArmed = true;
+                injector.awaitRestarts();
                 beforehand.accept(step.fault());
                 do {
                     it = watch.await(Duration.ofNanos(GLANCE_NANOS));

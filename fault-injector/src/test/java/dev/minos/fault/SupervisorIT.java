@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SupervisorIT {
     private Path root;
@@ -35,7 +37,7 @@ final class SupervisorIT {
         cluster = ShellCluster.start(root, 3);
         await(() -> cluster.nodes().stream().allMatch(cluster::isUp));
         supervisor = new Supervisor(cluster);
-        supervisor.start(cluster::nodes, Set.of("torn-write"), root::resolve, Duration.ZERO);
+        supervisor.start(new Supervisor.Store(cluster::nodes, 2, Set.of("torn-write"), Duration.ZERO), root::resolve);
         log = FaultLog.create(root.resolve("faults.jsonl"), System::nanoTime);
         injector = new Injector(cluster, log, 1, supervisor);
     }
@@ -49,7 +51,7 @@ final class SupervisorIT {
 
     @Test
     void aNodeThatGivesUpAmidAPartitionMustStartAfterIt() throws IOException {
-        Injection partition = injector.inject(Fault.parse("partition n1"));
+        Injection partition = injector.inject(Fault.parse("cut all>all"));
         cluster.breakNode("n1");
         cluster.breakNode("n2");
         injector.inject(Fault.parse("kill n1,n2")).close();
@@ -58,6 +60,16 @@ final class SupervisorIT {
         partition.close();
         await(() -> cluster.isUp("n1") && exits("n2").contains(Verdict.CRASH));
         assertFalse(exits("n1").contains(Verdict.CRASH));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"slow all>all 10ms", "partition n3", "kill n3"})
+    void aNodeThatReachesAQuorumMustNotGiveUp(String fault) throws IOException {
+        injector.inject(Fault.parse(fault));
+        cluster.breakNode("n1");
+        injector.inject(Fault.parse("kill n1")).close();
+        await(() -> exits("n1").size() > 1);
+        assertEquals(List.of(Verdict.REQUESTED, Verdict.CRASH), exits("n1"));
     }
 
     @Test

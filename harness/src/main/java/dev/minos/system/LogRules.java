@@ -61,13 +61,8 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
 
     /** The rules for an unknown program. */
     public static LogRules general() {
-        Allowed givesUp = new Allowed(
-                Pattern.compile("(?i)input/output error|no space left on device|sync failed"
-                        + "|^panic: failed to (write|f?sync|save|commit)"),
-                Set.of("disk-error", "disk-full"),
-                true,
-                "a store does well to stop when its disk fails");
-        return new LogRules(GENERAL.stream().map(Pattern::compile).toList(), List.of(givesUp));
+
+        return new LogRules(GENERAL.stream().map(Pattern::compile).toList(), List.of());
     }
 
     /** The same with further rules. */

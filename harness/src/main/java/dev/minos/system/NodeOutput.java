@@ -1,11 +1,13 @@
 package dev.minos.system;
 
+import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.process.ProcessGroup;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ public record NodeOutput(Path home) {
     private static final Pattern FRAME =
             Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
     private static final int LINES_AFTER_TRACE = 2;
+    private static final int TAIL_BYTES = 1 << 20;
 
     private Path file() {
         return home.resolve("node.log");
@@ -49,10 +52,28 @@ public record NodeOutput(Path home) {
      * its root cause comes first: the last line is then a frame, or the same for every failure.
      */
     public String lastWords() {
+        return lastWordsBefore(Long.MAX_VALUE);
+    }
+
+    /** The same of the process that an event has replaced. Not API. */
+    public String lastWords(ProcessEvent next) {
+        return lastWordsBefore(next.logBytes());
+    }
+
+    private BufferedReader tail(long endByte) throws IOException {
+        long end = Math.max(0, Math.min(endByte, size()));
+        try (InputStream in = bytes()) {
+            in.skipNBytes(Math.max(0, end - TAIL_BYTES));
+            return new BufferedReader(new StringReader(
+                    new String(in.readNBytes((int) Math.min(end, TAIL_BYTES)), StandardCharsets.UTF_8)));
+        }
+    }
+
+    private String lastWordsBefore(long endByte) {
         String cause = "";
         String previous = "";
         int since = 0;
-        try (BufferedReader reader = reader()) {
+        try (BufferedReader reader = tail(endByte)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (FRAME.matcher(line).matches()) {
                     cause = since > 0 ? previous.strip().replaceFirst("^Caused by: ", "") : cause;
@@ -63,17 +84,21 @@ public record NodeOutput(Path home) {
                 }
             }
         } catch (IOException e) {
-            return lastWords(1);
+            return lastLines(1, endByte);
         }
         if (cause.isEmpty() || since > LINES_AFTER_TRACE) {
-            return lastWords(1);
+            return lastLines(1, endByte);
         }
-        return since == 0 ? cause : cause + " | " + lastWords(1);
+        return since == 0 ? cause : cause + " | " + lastLines(1, endByte);
     }
 
     /** Its last lines, joined into one. The testbed's own notes in the log do not count. */
     public String lastWords(int count) {
-        try (BufferedReader reader = reader()) {
+        return lastLines(count, Long.MAX_VALUE);
+    }
+
+    private String lastLines(int count, long endByte) {
+        try (BufferedReader reader = tail(endByte)) {
             Deque<String> last = new ArrayDeque<>();
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (line.isBlank()) {

@@ -101,7 +101,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
             return;
         }
         NodeProcess process = process(exit.node());
-        if (process.lives().isForeign()
+        if (!process.lives().hasProcesses()
                 && (isJoining(exit.node())
                         || (disk != null && disk.troubles().stream().anyMatch(DiskTrouble::endsStores)))) {
             if (process.pid() == exit.pid()) {

@@ -253,6 +253,7 @@ public final class Search {
         perform(job, next);
         reportLateCrash(job);
         if (episodes.hasSpoiled(next)) {
+            job.healthy = null;
             job.warm.discard();
         }
     }
@@ -260,12 +261,17 @@ public final class Search {
     /** A node may crash after its episode was judged. That episode is the likely cause, so it runs again and reports it. */
     private void reportLateCrash(Job job) throws IOException, InterruptedException {
         if (job.warm.hasUnjudgedFailure()) {
-            perform(job, repeating(job.latest.get(0)));
+            repeat(job, job.latest.get(0));
         }
     }
 
-    private synchronized Planned repeating(Scenario scenario) {
-        return Planned.repeating(++lastNumber, scenario);
+    private void repeat(Job job, Scenario scenario) throws IOException, InterruptedException {
+        long number;
+        synchronized (this) {
+            number = ++lastNumber;
+        }
+        job.warm.judgeAgain();
+        perform(job, Planned.repeating(number, scenario));
     }
 
     private void perform(Job job, Planned next) throws IOException, InterruptedException {
@@ -315,13 +321,13 @@ public final class Search {
             if (!limits.harmful().isEmpty()) {
                 listener.line("values   a node failed after a value of "
                         + Collections.max(limits.harmful().values()) + " bytes");
-                perform(
+                repeat(
                         job,
-                        repeating(job.latest.stream()
+                        job.latest.stream()
                                 .map(limits::withHarmfulValues)
                                 .flatMap(Optional::stream)
                                 .findFirst()
-                                .orElse(job.latest.get(0))));
+                                .orElse(job.latest.get(0)));
             }
             reportLateCrash(job);
             job.warm.discard();

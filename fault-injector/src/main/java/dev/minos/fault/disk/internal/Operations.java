@@ -447,7 +447,7 @@ public final class Operations {
     /** struct fuse_kstatfs: 64 GiB, of which half is free, or nothing. */
     private void statistics(Reply r) {
         long blocks = 1L << 24;
-        long free = troubles.isFull() ? 0 : blocks / 2;
+        long free = troubles.reportsFull() ? 0 : blocks / 2;
         ByteBuffer data = r.data();
         data.putLong(blocks).putLong(free).putLong(free).putLong(1 << 20).putLong(free == 0 ? 0 : 1 << 19);
         data.putInt(Content.PAGE_BYTES)

@@ -80,7 +80,15 @@ public final class Troubles {
         }
     }
 
-    boolean isFull() {
+    /** A store that checks for room before it writes meets a full disk in statfs(2). */
+    boolean reportsFull() {
+        if (isFull()) {
+            isMetBy(new DiskTrouble.Full(), false);
+        }
+        return isFull();
+    }
+
+    private boolean isFull() {
         return inForce.stream().anyMatch(DiskTrouble.Full.class::isInstance);
     }
 

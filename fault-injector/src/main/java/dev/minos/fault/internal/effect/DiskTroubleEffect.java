@@ -79,7 +79,6 @@ public final class DiskTroubleEffect extends NodeEffect {
 
     @Override
     public void undo() throws IOException {
-
         ForEach.forEach(List.copyOf(imposed), node -> {
             Disk disk = cluster.disk(node);
             if (disk != null) {

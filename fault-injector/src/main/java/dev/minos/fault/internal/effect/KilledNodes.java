@@ -19,7 +19,6 @@ import java.util.TreeMap;
 
 /** Nodes that were killed for what is done to their disks, and are started again afterwards. */
 public final class KilledNodes {
-
     private final Cluster cluster;
     private final List<String> killed = new ArrayList<>();
     private final Set<String> served = new HashSet<>();

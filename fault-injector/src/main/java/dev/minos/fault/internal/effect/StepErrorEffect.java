@@ -10,7 +10,6 @@ import java.util.TreeMap;
 
 /** One EIO, for the step that a trigger holds. The node may exit because of it, and then stays down until the healing. */
 public final class StepErrorEffect extends NodeEffect {
-
     private final SortedMap<String, String> facts = new TreeMap<>();
 
     public StepErrorEffect(Cluster cluster, List<String> nodes) {

@@ -29,6 +29,9 @@ public final class ExitRule {
     /** A status is weaker evidence than a write, but a replica may offer no other. */
     private static final Duration FOLLOWING = Duration.ofSeconds(5);
 
+    /** A process that used to take writes may refuse them because it is shutting down, or because it leads no more. */
+    private static final Duration DRAINING = Duration.ofSeconds(30);
+
     private static final int SIGSEGV = 139;
 
     /** The exit codes of SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV and SIGSYS. */
@@ -44,6 +47,7 @@ public final class ExitRule {
     private @Nullable Excuse error;
     private @Nullable String cutOffBy;
     private boolean hasRun;
+    private boolean hasWritten;
     private boolean isRestarting;
     private boolean isJoining;
     private boolean isDamaged;
@@ -70,7 +74,7 @@ public final class ExitRule {
     }
 
     /** An error or a fault, and the first signs of service since it ended. */
-    private static final class Excuse {
+    private final class Excuse {
         final ProcessEvent cause;
         final Map<Kind, Long> firstNanos = new EnumMap<>(Kind.class);
         boolean hasEnded;
@@ -82,7 +86,9 @@ public final class ExitRule {
 
         boolean expiresAt(ProcessEvent sign) {
             Long first = firstNanos.get(sign.kind());
-            return first != null && sign.nanos() - first >= (sign.kind() == Kind.WROTE ? WRITING : FOLLOWING).toNanos();
+            return first != null
+                    && sign.nanos() - first
+                            >= (sign.kind() == Kind.WROTE ? WRITING : hasWritten ? DRAINING : FOLLOWING).toNanos();
         }
 
         boolean notes(ProcessEvent sign) {
@@ -205,11 +211,16 @@ public final class ExitRule {
         isJoining = false;
         isRestarting = hasRun;
         hasRun = true;
+        hasWritten = false;
         startedDamaged = isDamaged;
     }
 
     private boolean serve(ProcessEvent sign) {
         boolean matters = faults.values().removeIf(fault -> fault.expiresAt(sign));
+        if (sign.kind() == Kind.WROTE && !hasWritten) {
+            hasWritten = true;
+            matters = true;
+        }
         for (Excuse fault : faults.values()) {
             matters |= fault.notes(sign);
         }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +30,7 @@ public final class ProcessLog {
     /** The time of the latest sign of service of each kind that has yet to be recorded. */
     private final Map<Kind, Long> signs = new ConcurrentHashMap<>();
 
-    /** The active faults that keep the node from its peers. */
-    final List<String> cutOffBy = new CopyOnWriteArrayList<>();
+    private volatile @Nullable String cutOffBy;
 
     private @Nullable NodeProcess foreign;
     private @Nullable Life current;
@@ -59,8 +58,9 @@ public final class ProcessLog {
         return lives;
     }
 
-    public boolean isForeign() {
-        return foreign != null;
+    /** Whether the starts and exits of the node are recorded here. */
+    public synchronized boolean hasProcesses() {
+        return current != null;
     }
 
     /** One process. A new instance stands for a node that has not started yet. */
@@ -193,6 +193,16 @@ public final class ProcessLog {
         }
     }
 
+    /** Updates the fault that keeps the node from its peers, if any. */
+    synchronized void cutOffBy(Supplier<@Nullable String> fault) {
+        refresh();
+        cutOffBy = fault.get();
+    }
+
+    boolean isCutOff() {
+        return cutOffBy != null;
+    }
+
     Duration sinceStart() {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
@@ -223,7 +233,8 @@ public final class ProcessLog {
         }
         for (Kind sign : List.of(Kind.CAME_UP, Kind.WROTE, Kind.FOLLOWED)) {
             Long nanos = signs.remove(sign);
-            if (nanos != null) {
+            // A replica that meets no more errors on a failing disk has stopped writing, whatever its status says.
+            if (nanos != null && (sign != Kind.FOLLOWED || exposures.isEmpty())) {
                 keep(new ProcessEvent(sign, nanos, logBytes, 0, ""));
             }
         }
@@ -232,8 +243,9 @@ public final class ProcessLog {
                 keep(new ProcessEvent(Kind.MET_ERROR, System.nanoTime(), before, 0, exposure.fault));
             }
         }
-        if (mayGiveUp) {
-            cutOffBy.forEach(fault -> keep(new ProcessEvent(Kind.CUT_OFF, System.nanoTime(), before, 0, fault)));
+        String fault = cutOffBy;
+        if (mayGiveUp && fault != null) {
+            keep(new ProcessEvent(Kind.CUT_OFF, System.nanoTime(), before, 0, fault));
         }
     }
 

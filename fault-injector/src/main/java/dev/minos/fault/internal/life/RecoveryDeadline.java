@@ -99,12 +99,12 @@ public final class RecoveryDeadline {
                 : Waiting.until(condition, Duration.ofNanos(Math.min(leftNanos, patience.toNanos())));
         synchronized (this) {
             Duration total = spentBefore.plusNanos(System.nanoTime() - begun);
-            boolean hasExpired = !holds && total.compareTo(limit) >= 0;
+            boolean hasExpired = !holds && total.plus(start).compareTo(limit) >= 0;
             if (!isAlone || changes != changesBefore) {
                 hasExpiredAmidFaults |= hasExpired;
             } else if (!holds || active.isEmpty()) {
                 // Each step that succeeds within a fault, such as a node of a rolling restart, has the whole time.
-                spent = total;
+                spent = hasExpired ? limit : total;
                 isMissed |= hasExpired;
             }
         }

@@ -7,9 +7,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Renewal;
 import dev.minos.fault.Waiting;
-import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.Targets;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.Threads;
@@ -17,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,41 +50,43 @@ public final class Supervisor implements AutoCloseable {
     private final Cluster cluster;
     private final Map<String, ProcessLog> logs = new ConcurrentHashMap<>();
     private final Map<String, NodeProcess> processes = new ConcurrentHashMap<>();
-    private final Map<Effect, Hold> holds = new ConcurrentHashMap<>();
+    private final Map<Effect, ActiveFault> faults = new ConcurrentHashMap<>();
+    private final Map<Effect, List<ProcessLog.Exposure>> exposures = new ConcurrentHashMap<>();
+    private final Map<String, Exception> failures = new ConcurrentHashMap<>();
     private final Map<String, Integer> taken = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicInteger restarts = new AtomicInteger();
     private final Map<String, Duration> starting = new ConcurrentHashMap<>();
     private final Thread thread = Threads.daemon("supervisor", this::supervise);
-    private volatile Supplier<List<String>> members;
-    private volatile Set<String> loggedVerbs = Set.of();
+    private volatile Store store;
     private volatile RecoveryDeadline deadline = new RecoveryDeadline();
-    private volatile Duration startTime = Duration.ZERO;
+
     private volatile long wroteNanos = System.nanoTime() - WRITING.toNanos();
-    private volatile @Nullable Exception failure;
+
     private volatile boolean isClosed;
 
-    /** An active fault, the nodes that it holds down, and those that it keeps from their peers. */
-    private record Hold(int number, Fault fault, List<String> held, List<String> cutOff) {}
+    /**
+     * What the supervisor knows of the store.
+     *
+     * @param quorum how many nodes it needs to serve
+     * @param loggedVerbs those of the faults after which its description allows some lines
+     * @param start how long its first start took; a restart may take as long
+     */
+    public record Store(Supplier<List<String>> members, int quorum, Set<String> loggedVerbs, Duration start) {}
 
     /** Until {@link #start}, it restarts a node only when a fault of that node is healed. */
     public Supervisor(Cluster cluster) {
         this.cluster = cluster;
-        this.members = cluster::nodes;
+        this.store = new Store(cluster::nodes, 1, Set.of(), Duration.ZERO);
     }
 
     /**
      * Begins to watch a cluster that has started.
      *
-     * @param verbs those of the faults after which the store's description allows some lines
      * @param logOf the log of a node that is no process of the testbed
-     * @param took how long the start took; a restart may take as long
      */
-    public void start(
-            Supplier<List<String>> currentMembers, Set<String> verbs, Function<String, Path> logOf, Duration took) {
-        startTime = took;
-        members = currentMembers;
-        loggedVerbs = Set.copyOf(verbs);
+    public void start(Store started, Function<String, Path> logOf) {
+        store = started;
         for (String node : cluster.nodes()) {
             process(node).ifPresent(process -> processes.put(node, process));
             logs.put(node, process(node).map(NodeProcess::lives).orElseGet(() -> new ProcessLog(logOf.apply(node))));
@@ -114,7 +114,7 @@ public final class Supervisor implements AutoCloseable {
 
     /** Begins a run, whose cluster has this time to recover from a fault. */
     public void allow(Duration recovery) {
-        deadline = new RecoveryDeadline(recovery, startTime);
+        deadline = new RecoveryDeadline(recovery, store.start);
     }
 
     public RecoveryDeadline deadline() {
@@ -149,69 +149,61 @@ public final class Supervisor implements AutoCloseable {
     }
 
     private boolean isCutOff(String node) {
-        return holds.values().stream().anyMatch(hold -> hold.cutOff.contains(node));
+        ProcessLog log = logs.get(node);
+        return log != null && log.isCutOff();
     }
 
     /** To be called before a fault is injected. If it can take nodes down, they stay down until {@link #release}. */
     public void hold(Fault fault, Effect effect) {
-        Optional<FaultKind> kind = FaultKind.find(fault.line());
-        Hold hold = new Hold(
-                numbers.incrementAndGet(),
-                fault,
-                kind.filter(FaultKind::holdsNodesDown).isPresent() ? effect.nodes() : List.of(),
-                logs.keySet().stream()
-                        .filter(node -> cutsOff(fault, effect, node))
-                        .toList());
-        holds.put(effect, hold);
+        ActiveFault active = new ActiveFault(numbers.incrementAndGet(), fault, effect);
+        faults.put(effect, active);
         deadline.injecting(effect);
         if (effect instanceof RecoveryDeadline.Shared waiting) {
             waiting.share(deadline);
         }
+        tell(active, node -> active.nodes().contains(node) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE);
+        if (active.kind().impact() == Impact.MAY_END) {
+            // The effect cannot see the errors of a user's own kind of process, so the node and the time decide.
+            exposures.put(
+                    effect,
+                    active.nodes().stream()
+                            .map(logs::get)
+                            .filter(log -> log != null && !log.hasProcesses())
+                            .map(log -> log.expose(fault.line(), ProcessLog.ErrorCount.UNSEEN))
+                            .toList());
+        }
+    }
+
+    private void tell(ActiveFault changed, Function<String, Kind> event) {
         logs.forEach((node, log) -> {
-            if (hold.cutOff.contains(node)) {
-                log.cutOffBy.add(fault.line());
-            }
-            if (allowsLines(fault)) {
-                log.add(
-                        effect.nodes().contains(node) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE,
-                        hold.number,
-                        fault.line());
+            log.cutOffBy(() -> cutOffBy(node));
+            if (changed.isAmong(store.loggedVerbs)) {
+                log.add(event.apply(node), changed.number(), changed.fault().line());
             }
         });
     }
 
-    /** Of the failpoints that fail, only that of the log damages anything. The others reject messages. */
-    private boolean allowsLines(Fault fault) {
-        return loggedVerbs.contains(FaultKind.verbOf(fault.line()))
-                && (FaultKind.of(fault) != FaultKind.FAIL || Targets.isLogSync(fault));
-    }
-
-    /** Whether the fault hits a link of the node, or stops a service or so many other nodes that no majority is left. */
-    private boolean cutsOff(Fault fault, Effect effect, String node) {
-        List<String> hit = effect.nodes();
-        if (Impact.of(fault.line()).stopsNodes()) {
-            Set<String> stopped = new HashSet<>(hit);
-            holds.values().stream()
-                    .filter(other -> Impact.of(other.fault.line()).stopsNodes())
-                    .forEach(other -> stopped.addAll(other.held));
-            stopped.remove(node);
-            return !hit.contains(node)
-                    && (2 * stopped.size() >= logs.size() || !logs.keySet().containsAll(hit));
-        }
-        return effect.links().stream()
-                .anyMatch(link -> link.from().equals(node) || link.to().equals(node));
+    /** One of the faults that keep the node from a quorum or from a service; null if it reaches both. */
+    private @Nullable String cutOffBy(String node) {
+        Function<String, Stream<String>> obstacle = other -> faults.values().stream()
+                .filter(one -> one.separates(node, other))
+                .limit(1)
+                .map(one -> one.fault().line());
+        List<String> ofPeers = logs.keySet().stream().flatMap(obstacle).toList();
+        return logs.size() - ofPeers.size() < store.quorum
+                ? ofPeers.get(0)
+                : cluster.services().stream().flatMap(obstacle).findFirst().orElse(null);
     }
 
     /** To be called when a fault has been undone. Returns the nodes that had exited by themselves and now start. */
     public List<String> release(Effect effect) throws IOException {
-        Hold hold = holds.get(effect);
+        ActiveFault active = faults.get(effect);
         List<String> started = new ArrayList<>();
-        if (hold == null) {
+        if (active == null) {
             return started;
         }
         try {
-            for (String node :
-                    Impact.of(hold.fault.line()).mayStartNodesOnHealing() ? effect.nodes() : List.<String>of()) {
+            for (String node : active.kind().impact().mayStartNodesOnHealing() ? effect.nodes() : List.<String>of()) {
                 NodeProcess process = process(node).orElse(null);
                 if (process != null && restart(process, () -> true)) {
                     started.add(node);
@@ -219,16 +211,9 @@ public final class Supervisor implements AutoCloseable {
             }
             return started;
         } finally {
-            logs.forEach((node, log) -> {
-                if (hold.cutOff.contains(node)) {
-                    log.refresh();
-                    log.cutOffBy.remove(hold.fault.line());
-                }
-                if (allowsLines(hold.fault)) {
-                    log.add(Kind.HEALED, hold.number, hold.fault.line());
-                }
-            });
-            holds.remove(effect);
+            Stream.ofNullable(exposures.remove(effect)).flatMap(List::stream).forEach(ProcessLog.Exposure::close);
+            faults.remove(effect);
+            tell(active, node -> Kind.HEALED);
             deadline.healed(effect);
         }
     }
@@ -237,7 +222,7 @@ public final class Supervisor implements AutoCloseable {
         while (!isClosed) {
             logs.values().forEach(ProcessLog::refresh);
             // Replacing a node changes the members, which must not begin amid other faults.
-            bringBack(holds::isEmpty);
+            bringBack(faults::isEmpty);
             LockSupport.parkNanos(PERIOD.toNanos());
         }
     }
@@ -265,18 +250,20 @@ public final class Supervisor implements AutoCloseable {
             try {
                 if (restart(process, isDue)) {
                     starting.put(node, RESTARTED);
-                    failure = null;
+
                 } else if (isDue.getAsBoolean() && isLost(process) && mayReplace.getAsBoolean() && replace(node)) {
                     starting.put(node, JOINED);
+                } else if (isDue.getAsBoolean()) {
+                    failures.remove(node);
                 }
             } catch (IOException | RuntimeException e) {
-                failure = e;
+                failures.put(node, e);
             }
         });
     }
 
     private boolean isHeld(String node) {
-        return holds.values().stream().anyMatch(hold -> hold.held.contains(node));
+        return faults.values().stream().anyMatch(fault -> fault.holdsDown(node));
     }
 
     private boolean restart(NodeProcess process, BooleanSupplier isDue) throws IOException {
@@ -318,7 +305,9 @@ public final class Supervisor implements AutoCloseable {
     }
 
     private boolean hasExited(NodeProcess process) {
-        return process.wasEnded() && process.endedByItself() && members.get().contains(process.name());
+        return process.wasEnded()
+                && process.endedByItself()
+                && store.members.get().contains(process.name());
     }
 
     /** Another start would meet the same damage again. */
@@ -346,9 +335,11 @@ public final class Supervisor implements AutoCloseable {
      * @throws IOException if the latest restart has failed
      */
     public synchronized long exits() throws IOException {
-        Exception latest = failure;
-        if (latest != null) {
-            throw new IOException("A node could not be restarted: " + latest.getMessage(), latest);
+        for (Map.Entry<String, Exception> failure : failures.entrySet()) {
+            if (hasExited(cluster.process(failure.getKey()))) {
+                throw new IOException("Node " + failure.getKey() + " could not be restarted: "
+                        + failure.getValue().getMessage());
+            }
         }
         return restarts.get()
                 + processes.values().stream().filter(this::hasExited).count();

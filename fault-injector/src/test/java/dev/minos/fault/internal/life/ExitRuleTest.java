@@ -37,6 +37,8 @@ final class ExitRuleTest {
             met_error wrote fault_here 1 healed 1 wrote       | CCCCCCC
             met_error followed 4 followed                     | EEEEEEC
             met_error followed 5 followed                     | CCCCCCC
+            wrote met_error followed 29 followed              | EEEEEEC
+            wrote met_error followed 30 followed              | CCCCCCC
             met_error exited started                          | CCCCCCC
             met_error exited started met_error                | EEEEEEC
             damaged                                           | CCCCCCC

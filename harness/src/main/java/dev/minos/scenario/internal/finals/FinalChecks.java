@@ -232,7 +232,7 @@ public record FinalChecks(
             if (supervisor.exits() > exits) {
                 // The first late exit gets the time for a restart. A node that exits again and again does not recover.
                 exits = Long.MAX_VALUE;
-                deadline = System.nanoTime() + patience.toNanos();
+                deadline = System.nanoTime() + context.settleWithin().toNanos();
             }
             if (System.nanoTime() > deadline) {
                 return Results.late(

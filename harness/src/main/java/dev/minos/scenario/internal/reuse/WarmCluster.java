@@ -41,6 +41,7 @@ public final class WarmCluster implements AutoCloseable {
     private List<Fault> expected = List.of();
     private List<Scenario> earlier = List.of();
     private int started;
+    private boolean isSuspect;
     private volatile boolean interrupted;
     private volatile @Nullable ScenarioRun current;
 
@@ -147,6 +148,11 @@ public final class WarmCluster implements AutoCloseable {
         List<Fault> kept = expected;
         List<Scenario> all =
                 Stream.concat(Stream.of(episode), companions.stream()).toList();
+        boolean mustBeJudged = isSuspect;
+        isSuspect = false;
+        if (shared != null && mustBeJudged && episode.workload().kind().takesFreshKeys()) {
+            return shared;
+        }
         if (shared != null && system != null && isUsable(shared, system, all)) {
             List<Fault> unsupported = ReusePolicy.unsupported(system, equipment, episode);
             if (unsupported.isEmpty()) {
@@ -217,6 +223,11 @@ public final class WarmCluster implements AutoCloseable {
     /** Whether a node has crashed since the last episode passed. Running that episode again reports the crash. */
     public boolean hasUnjudgedFailure() {
         return cluster != null && cluster.hasUnjudgedFailure();
+    }
+
+    /** The next episode must be one that ran on this cluster. It runs here again, even if the nodes do not serve. */
+    public void judgeAgain() {
+        isSuspect = true;
     }
 
     /** Stops the nodes, so that the next episode starts a fresh cluster. */

@@ -195,7 +195,6 @@ public final class Nemesis {
 
     /** Between two leaders a fault that is aimed at the leader would hit nobody. */
     private void prepare(String line) {
-
         if (Targets.dependOnTheCurrentLeader(Fault.parse(line))) {
             awaitLeader();
         }

@@ -111,7 +111,10 @@ final class NodeFailures {
             lines.keySet().retainAll(seenNanos.keySet());
         }
         List<Clause> wrong = new ArrayList<>(state.unlessInterrupted(reported()));
-        exits.forEach(exit -> wrong.add(LogScan.ended(run.directory().nodes(), exit.node(), exit.code())));
+        exits.stream()
+                .map(exit -> logs.ended(exit.node(), exit.code()))
+                .distinct()
+                .forEach(wrong::add);
         wrong.addAll(lines.values());
         return wrong;
     }

@@ -10,12 +10,14 @@ import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +52,17 @@ final class RunProcesses implements AutoCloseable {
     void begin(Duration start) {
         if (lease == null || lease.earlier().isEmpty()) {
             supervisor.start(
-                    system::members,
-                    system.logRules().allowed().stream()
-                            .flatMap(allowed -> allowed.faults().stream())
-                            .collect(Collectors.toSet()),
+                    new Supervisor.Store(
+                            system::members,
+                            Promises.of(system.capabilities(), Set.of())
+                                    .quorum(system.nodes().size()),
+                            system.logRules().allowed().stream()
+                                    .flatMap(allowed -> allowed.faults().stream())
+                                    .collect(Collectors.toSet()),
+                            start),
                     node -> lease == null
                             ? run.directory().nodes().resolve(node).resolve("node.log")
-                            : lease.log(node),
-                    start);
+                            : lease.log(node));
         }
         supervisor.allow(run.scenario().timing().settleWithin());
     }

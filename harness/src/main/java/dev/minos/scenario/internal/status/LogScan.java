@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -94,8 +95,18 @@ public final class LogScan {
     }
 
     /** Describes an exit that is a crash. A service beside the nodes is not grouped with them. */
-    public static Clause ended(Path nodes, String node, int code) {
-        String last = cut(new NodeOutput(nodes.resolve(node)).lastWords(), KEPT);
+    public Clause ended(String node, int code) {
+        NodeOutput log = new NodeOutput(nodes.resolve(node));
+        List<ProcessEvent> all = events.apply(node);
+        Map<ProcessEvent, ExitRule.Judgement> exits = ExitRule.ofExits(all);
+        // A node that crashes during a graceful stop is started again, and its log goes on.
+        Optional<ProcessEvent> next = all.stream()
+                .dropWhile(event -> event.number() != code
+                        || !exits.containsKey(event)
+                        || !exits.get(event).isCrash())
+                .filter(event -> event.kind() == ProcessEvent.Kind.STARTED)
+                .findFirst();
+        String last = cut(next.isPresent() ? log.lastWords(next.get()) : log.lastWords(), KEPT);
         String sentence =
                 "node " + node + " crashed with exit code " + code + " (the end of its log: " + cut(last, SHOWN) + ")";
         return new Clause(

@@ -40,8 +40,18 @@ final class LogScanTest {
         Files.writeString(log, "café\n  the id is empty\n\n", StandardCharsets.ISO_8859_1);
         assertEquals(
                 "node n1 crashed with exit code 1 (the end of its log: the id is empty)",
-                LogScan.ended(nodes, "n1", 1).sentence());
-        assertTrue(LogScan.ended(nodes, "n2", 137).sentence().endsWith("it printed nothing)"));
+                scan("n1").ended("n1", 1).sentence());
+        assertTrue(scan("n1").ended("n2", 137).sentence().endsWith("it printed nothing)"));
+    }
+
+    @Test
+    void aCrashIsQuotedFromItsOwnProcess() throws IOException {
+        log("n1", "closing", "ready");
+        List<ProcessEvent> events =
+                List.of(new ProcessEvent(Kind.EXITED, 0, 8, 139, ""), new ProcessEvent(Kind.STARTED, 1, 8, 0, ""));
+        assertEquals(
+                "closing",
+                new LogScan(nodes, RULES, node -> events).ended("n1", 139).logged());
     }
 
     @Test
@@ -117,7 +127,7 @@ final class LogScanTest {
         log("n2", "panic: no index.", "panic: again");
         List<Clause> found =
                 new ArrayList<>(scan("n1").crashes(List.of("n1", "n2")).values());
-        found.add(LogScan.ended(nodes, "n2", 2));
+        found.add(scan("n1").ended("n2", 2));
         assertEquals(3, found.size());
         found.forEach(reason -> assertEquals(EarlierReleases.failure(reason.sentence()), reason));
     }

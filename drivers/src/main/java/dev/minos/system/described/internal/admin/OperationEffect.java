@@ -45,6 +45,9 @@ public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
     private RecoveryDeadline recovery = new RecoveryDeadline();
     private @Nullable IOException undoFailure;
 
+    /** Whether the undo has had its whole time with no other fault in its way. Each later healing tries it once. */
+    private boolean hasHadItsTime;
+
     /** A cluster with its operations, and the means to run their commands. */
     public record Site(Map<String, Operation> operations, Cluster cluster, Nodes nodes, Statuses commands) {
         /** See {@link Cluster#effect}. */
@@ -183,7 +186,14 @@ public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
         Operation.Step undo = operation.undo();
         for (String node : List.copyOf(begun)) {
             if (undo != null) {
-                recovery.await(this, () -> tryUndo(undo, node) || site.nodes().hasCrashed(), operation.timeout());
+                boolean isAlone = !recovery.hasFaultsBeside(this);
+                recovery.await(
+                        this,
+                        () -> tryUndo(undo, node)
+                                || hasHadItsTime
+                                || site.nodes().hasCrashed(),
+                        operation.timeout());
+                hasHadItsTime |= isAlone && undoFailure != null;
                 if (undoFailure != null) {
                     throw unconfirmed("'undo'", undoFailure);
                 }
