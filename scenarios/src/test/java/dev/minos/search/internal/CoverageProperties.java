@@ -51,7 +51,7 @@ final class CoverageProperties {
     private static final Set<String> TRANSACTIONS = Set.of("list-append", "rw-register", "bank");
     private static final String CRASH_POINT = "crash point";
 
-    private record Ran(Planned episode, long millis) {
+    private record Ran(PlannedEpisode episode, long millis) {
         List<Scenario> scenarios() {
             return episode.parts();
         }
@@ -103,7 +103,7 @@ final class CoverageProperties {
         List<Ran> all = new ArrayList<>();
         try {
             while (!isOver.test(all)) {
-                Planned next = episodes.next(all.size() + 1L, use);
+                PlannedEpisode next = episodes.next(all.size() + 1L, use);
                 boolean hasDisks =
                         Objects.requireNonNull(use.settings()).needs().contains(Need.DISK);
                 List<RunResult> results = new ArrayList<>();
@@ -113,7 +113,7 @@ final class CoverageProperties {
                 RunResult result = results.get(0);
                 RunEvents events = RunEvents.read(directory);
                 String gap = episodes.ended(use, next, result, events);
-                episodes.recorded(Judged.of(next, results, any -> true)
+                episodes.recorded(EpisodeResult.of(next, results, any -> true)
                         .entry(Duration.ZERO, events, CrashRecord.read(directory), gap, ""));
                 all.add(new Ran(next, result.took().toMillis()));
             }
@@ -175,7 +175,7 @@ final class CoverageProperties {
                     store == SimulatedStore.SHARDS ? single == 0 : single > 0 && single < 0.2, store + ": " + single);
             assertEquals(
                     store != SimulatedStore.SHARDS && store != SimulatedStore.PRIMARY,
-                    all.stream().anyMatch(ran -> ran.episode().kind() == Planned.Kind.MEASURING),
+                    all.stream().anyMatch(ran -> ran.episode().kind() == PlannedEpisode.Kind.MEASURING),
                     store.name());
         }
     }
@@ -296,7 +296,7 @@ final class CoverageProperties {
         Episodes episodes = new Episodes(store, scope(store), seed, new SearchRecord());
         List<Ran> first = search(store, episodes, all -> all.size() == 25);
         for (boolean losesPower : List.of(false, true)) {
-            Planned failed = first.stream()
+            PlannedEpisode failed = first.stream()
                     .map(Ran::episode)
                     .filter(one -> one.fitted().faults().stream().anyMatch(PowerFault.class::isInstance) == losesPower)
                     .findFirst()

@@ -31,7 +31,7 @@ import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.search.internal.Planned.Kind;
+import dev.minos.search.internal.PlannedEpisode.Kind;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import java.io.IOException;
@@ -121,16 +121,16 @@ final class Episodes {
         return system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
     }
 
-    synchronized Planned next(long number, ClusterUse use) {
+    synchronized PlannedEpisode next(long number, ClusterUse use) {
         Scenario old = regressions.poll();
         if (old != null) {
-            return Planned.repeating(number, old);
+            return PlannedEpisode.repeating(number, old);
         }
         SearchedSystem.UnfitException unfit = null;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 // Another draw for the same number, since the counts of the choices have changed.
-                Planned opening = use.isOpening() ? opening(number, use) : null;
+                PlannedEpisode opening = use.isOpening() ? opening(number, use) : null;
                 return opening == null ? drawn(number, use) : opening;
             } catch (SearchedSystem.UnfitException e) {
                 unfit = e;
@@ -141,7 +141,7 @@ final class Episodes {
     }
 
     /** The measurement and the bursts, on the store as it comes. Null when they are over. */
-    private @Nullable Planned opening(long number, ClusterUse use) {
+    private @Nullable PlannedEpisode opening(long number, ClusterUse use) {
         ClusterSettings settings = use.settings();
         if (settings == null) {
             settings = use.begin(
@@ -163,7 +163,7 @@ final class Episodes {
         return null;
     }
 
-    private Planned drawn(long number, ClusterUse use) {
+    private PlannedEpisode drawn(long number, ClusterUse use) {
         ClusterSettings settings = use.settings();
         if (settings == null
                 || isOutdated(use)
@@ -191,11 +191,12 @@ final class Episodes {
         }
     }
 
-    private Planned burst(Kind kind, long number, ClusterSettings settings, String workload) {
+    private PlannedEpisode burst(Kind kind, long number, ClusterSettings settings, String workload) {
         return next(kind, null, generator.burst(number, settings, speed(), workload), settings);
     }
 
-    private Planned next(Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
+    private PlannedEpisode next(
+            Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
         List<Fault> expected = scope.repertoire().faults().stream()
                 .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
                 .map(fault -> fault.sample("n1", "n1"))
@@ -208,7 +209,7 @@ final class Episodes {
                         : part)
                 .toList();
         int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : start.bearableRate();
-        return new Planned(kind, author, drawn, Workloads.within(rate, parts), expected);
+        return new PlannedEpisode(kind, author, drawn, Workloads.within(rate, parts), expected);
     }
 
     private Generator.Speed speed() {
@@ -244,7 +245,7 @@ final class Episodes {
     }
 
     /** Whether a new cluster costs less than the data that this episode has left would. */
-    synchronized boolean hasSpoiled(Planned episode) {
+    synchronized boolean hasSpoiled(PlannedEpisode episode) {
         return speed().isLight() && episode.parts().stream().anyMatch(DataChoices::isBulky);
     }
 
@@ -290,7 +291,7 @@ final class Episodes {
     }
 
     /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
-    synchronized @Nullable String ended(ClusterUse use, Planned episode, RunResult result, RunEvents events)
+    synchronized @Nullable String ended(ClusterUse use, PlannedEpisode episode, RunResult result, RunEvents events)
             throws IOException {
         List<Long> changes = Elections.changes(events);
         boolean isChain = episode.aimsAtElections();
@@ -347,7 +348,7 @@ final class Episodes {
     }
 
     /** The failed cluster is gone, so other settings cost nothing. */
-    synchronized void failed(ClusterUse use, Planned episode, boolean isKnown) {
+    synchronized void failed(ClusterUse use, PlannedEpisode episode, boolean isKnown) {
         use.end();
         hasFailedAtPowerLoss |= episode.fitted().faults().stream().anyMatch(PowerFault.class::isInstance);
         if (isKnown) {
@@ -355,7 +356,7 @@ final class Episodes {
         }
     }
 
-    synchronized void dropped(Planned episode) {
+    synchronized void dropped(PlannedEpisode episode) {
         if (episode.author() != null) {
             episode.author().dropped(episode.drawn().draft());
             scheduler.missed(episode.author());
@@ -363,7 +364,7 @@ final class Episodes {
     }
 
     /** The next cluster has the store's own settings. Returns false if this one had them already. */
-    synchronized boolean couldNotRun(ClusterUse use, Planned episode) {
+    synchronized boolean couldNotRun(ClusterUse use, PlannedEpisode episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
         dropped(episode);
         boolean wasPlain = plain.equals(use.settings());

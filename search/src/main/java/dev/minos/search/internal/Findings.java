@@ -121,8 +121,8 @@ final class Findings {
      * Keeps the runs of a finding's other workloads that failed in a way that no finding explains. The cause is usually the
      * same, so they are not findings of their own.
      */
-    void keepBeside(List<Judged> others, long number) throws IOException {
-        for (Judged other : others) {
+    void keepBeside(List<EpisodeResult> others, long number) throws IOException {
+        for (EpisodeResult other : others) {
             FailureKind kind = unexplained(other.symptoms());
             if (kind != null) {
                 RunResult run = other.result();

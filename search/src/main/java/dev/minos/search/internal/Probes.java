@@ -90,9 +90,9 @@ final class Probes {
     }
 
     /** Any episode may show that the measurement must be repeated. */
-    void learn(Planned episode, RunResult result, List<Long> changes, boolean hasPassed) {
+    void learn(PlannedEpisode episode, RunResult result, List<Long> changes, boolean hasPassed) {
         Duration leastTimeout = pace.leastTimeout();
-        boolean isMeasuring = episode.kind() == Planned.Kind.MEASURING;
+        boolean isMeasuring = episode.kind() == PlannedEpisode.Kind.MEASURING;
         Workload workload = result.scenario().workload();
         if (isMeasuring && workload.kind().isOfRegisters()) {
             untestedBound = workload.readModes().stream()

@@ -56,7 +56,7 @@ public final class Search {
     private final Listener listener;
     private final Findings findings;
     private final Episodes episodes;
-    private final Headroom headroom;
+    private final JobLimit headroom;
     private final List<Job> jobs = new ArrayList<>();
     private final Suspects suspects = new Suspects();
     private final Set<String> warned = new HashSet<>();
@@ -99,7 +99,7 @@ public final class Search {
         findings = new Findings(directory, setup(system.systems()), listener::line);
         lastNumber = directory.earlier().episodes();
         episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
-        headroom = new Headroom(settings.jobs(), settings.mostJobs());
+        headroom = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
         for (int index = 0; index < settings.mostJobs(); index++) {
             jobs.add(new Job(system, index));
@@ -245,7 +245,7 @@ public final class Search {
     }
 
     private void episode(Job job, long number) throws IOException, InterruptedException {
-        Planned next = episodes.next(number, job.use)
+        PlannedEpisode next = episodes.next(number, job.use)
                 .within(Duration.ofSeconds(Math.max(0, left().toSeconds())).plus(OVERTIME));
         if (job.index == 0 && !job.use.isOpening()) {
             findValueLimits(job);
@@ -271,10 +271,10 @@ public final class Search {
             number = ++lastNumber;
         }
         job.warm.judgeAgain();
-        perform(job, Planned.repeating(number, scenario));
+        perform(job, PlannedEpisode.repeating(number, scenario));
     }
 
-    private void perform(Job job, Planned next) throws IOException, InterruptedException {
+    private void perform(Job job, PlannedEpisode next) throws IOException, InterruptedException {
         if (interrupted || isSatisfied()) {
             return;
         }
@@ -334,9 +334,9 @@ public final class Search {
         }
     }
 
-    private synchronized void judge(Job job, long number, Planned next, List<RunResult> results)
+    private synchronized void judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
             throws IOException, InterruptedException {
-        Judged judged = Judged.of(next, results, symptoms -> findings.unexplained(symptoms) != null);
+        EpisodeResult judged = EpisodeResult.of(next, results, symptoms -> findings.unexplained(symptoms) != null);
         RunResult result = judged.result();
         if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
             return;
@@ -375,10 +375,10 @@ public final class Search {
         }
     }
 
-    private void adaptJobs(Planned next, RunResult result) {
+    private void adaptJobs(PlannedEpisode next, RunResult result) {
         Saturation load = result.conditions().saturation();
         // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
-        boolean isTelling = next.kind() == Planned.Kind.MEASURING
+        boolean isTelling = next.kind() == PlannedEpisode.Kind.MEASURING
                 ? !scope.repertoire().reportsLeader()
                 : next.author() != null && !next.drawn().draft().flow().saturates();
         if (load == null || !isTelling) {
@@ -405,7 +405,7 @@ public final class Search {
     }
 
     /** Random settings may not suit a store, so only a failure with its own settings, or several, end the search. */
-    private synchronized void couldNotRun(Job job, long number, Planned next, Path run, Exception cause)
+    private synchronized void couldNotRun(Job job, long number, PlannedEpisode next, Path run, Exception cause)
             throws IOException {
         if (interrupted || isSatisfied()) {
             return;
@@ -419,7 +419,7 @@ public final class Search {
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
         boolean isHopeless = cause instanceof SystemFileException
                 || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
-        record(Judged.unstarted(next, episodes.failover(), Reason.of(cause)));
+        record(EpisodeResult.unstarted(next, episodes.failover(), Reason.of(cause)));
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));

@@ -128,11 +128,11 @@ final class EpisodesTest {
         Episodes episodes = new Episodes(THREE, scope, 1, earlier);
         ClusterUse use = new ClusterUse(true);
 
-        assertEquals(Planned.Kind.MEASURING, episodes.next(2, use).kind());
-        assertEquals(Planned.Kind.BURST, episodes.next(3, use).kind());
+        assertEquals(PlannedEpisode.Kind.MEASURING, episodes.next(2, use).kind());
+        assertEquals(PlannedEpisode.Kind.BURST, episodes.next(3, use).kind());
         List<List<String>> single = new ArrayList<>();
         for (int number = 4; number < 64 && single.size() < 4; number++) {
-            Planned next = episodes.next(number, use);
+            PlannedEpisode next = episodes.next(number, use);
             if (next.author() instanceof SingleFaults) {
                 single.add(families(next));
             }
@@ -146,7 +146,7 @@ final class EpisodesTest {
                 single);
     }
 
-    private static List<String> families(Planned episode) {
+    private static List<String> families(PlannedEpisode episode) {
         return episode.drawn().draft().steps().stream()
                 .map(step -> FaultKind.of(step.fault()))
                 .map(kind -> FaultFamily.allTemplates().stream()

@@ -92,7 +92,7 @@ final class FindingsTest {
     void aSecondFailureOfAnEpisodeIsKept(@TempDir Path out) throws Exception {
         try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
             List<String> told = new ArrayList<>();
-            Judged judged = judged(violatedIn("first", out), violatedIn("second", out));
+            EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
             new Findings(directory, withoutClusters(), told::add).keepBeside(judged.otherFailures(), 7);
 
             Path kept = Path.of(directory.kept(7) + "-2");
@@ -102,19 +102,19 @@ final class FindingsTest {
     }
 
     /** Each workload is named after its directory. */
-    private static Judged judged(RunResult... results) throws IOException {
+    private static EpisodeResult judged(RunResult... results) throws IOException {
         List<RunResult> all = List.of(results);
         List<Generator.Part> parts = all.stream()
                 .map(one -> new Generator.Part(one.directory().getFileName().toString(), one.scenario(), 0))
                 .toList();
         Generator.Episode drawn = new Generator.Episode(1, new Strategy.Draft(Flow.USUAL, List.of()), parts, List.of());
-        Planned next = new Planned(
-                Planned.Kind.SCHEDULED,
+        PlannedEpisode next = new PlannedEpisode(
+                PlannedEpisode.Kind.SCHEDULED,
                 null,
                 drawn,
                 all.stream().map(RunResult::scenario).toList(),
                 List.of());
-        return Judged.of(next, all, symptoms -> !symptoms.get(0).key().startsWith("known"));
+        return EpisodeResult.of(next, all, symptoms -> !symptoms.get(0).key().startsWith("known"));
     }
 
     private static RunResult violatedIn(String mode, Path out) throws IOException {

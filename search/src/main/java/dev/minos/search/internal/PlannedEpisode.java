@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts the scenarios of the drawn parts, fitted to the store
  * @param expected faults for which its cluster is to be equipped
  */
-record Planned(
+record PlannedEpisode(
         Kind kind, @Nullable Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected) {
     /** What an episode is for. */
     enum Kind {
@@ -37,13 +37,13 @@ record Planned(
         SCHEDULED
     }
 
-    static Planned repeating(long number, Scenario scenario) {
+    static PlannedEpisode repeating(long number, Scenario scenario) {
         Generator.Episode again = new Generator.Episode(
                 number,
                 new Strategy.Draft(Flow.USUAL, scenario.plan().steps()),
                 List.of(new Generator.Part(scenario.workload().kind().word(), scenario, 0)),
                 List.of());
-        return new Planned(Kind.REGRESSION, null, again, List.of(scenario), List.of());
+        return new PlannedEpisode(Kind.REGRESSION, null, again, List.of(scenario), List.of());
     }
 
     long number() {
@@ -64,7 +64,7 @@ record Planned(
     }
 
     /** The same, of which no step lasts or waits longer than this. */
-    Planned within(Duration limit) {
+    PlannedEpisode within(Duration limit) {
         UnaryOperator<Duration> cut = time -> Collections.min(List.of(time, limit));
         List<Plan.Step> steps = new ArrayList<>();
         for (Plan.Step step : fitted().plan().steps()) {
@@ -83,6 +83,6 @@ record Planned(
         List<Scenario> shorter = parts.stream()
                 .map(part -> ScenarioBuilder.of(part, draft -> draft.plan = new Plan(steps)))
                 .toList();
-        return kind == Kind.REGRESSION ? this : new Planned(kind, author, drawn, shorter, expected);
+        return kind == Kind.REGRESSION ? this : new PlannedEpisode(kind, author, drawn, shorter, expected);
     }
 }

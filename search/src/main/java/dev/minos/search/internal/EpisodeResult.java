@@ -27,18 +27,19 @@ import org.jspecify.annotations.Nullable;
  * @param result that of the workload which speaks for it: one with a new symptom, or with a known one, or one that passed
  * @param symptoms those of that workload that nothing excuses
  */
-record Judged(Planned episode, List<RunResult> all, RunResult result, List<FailureKind> symptoms) {
+record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult result, List<FailureKind> symptoms) {
     /** @param all in the order of the episode's parts */
-    static Judged of(Planned episode, List<RunResult> all, Predicate<List<FailureKind>> areNew) throws IOException {
-        List<Judged> each = new ArrayList<>();
+    static EpisodeResult of(PlannedEpisode episode, List<RunResult> all, Predicate<List<FailureKind>> areNew)
+            throws IOException {
+        List<EpisodeResult> each = new ArrayList<>();
         for (RunResult result : all) {
-            each.add(new Judged(episode, all, result, symptoms(episode, result)));
+            each.add(new EpisodeResult(episode, all, result, symptoms(episode, result)));
         }
         return Collections.max(
                 each,
-                Comparator.comparing((Judged one) -> one.hasFailed() && areNew.test(one.symptoms))
+                Comparator.comparing((EpisodeResult one) -> one.hasFailed() && areNew.test(one.symptoms))
                         .thenComparing(one -> one.symptoms.stream().anyMatch(FailureKind::isWrongData))
-                        .thenComparing(Judged::hasFailed)
+                        .thenComparing(EpisodeResult::hasFailed)
                         .thenComparing(one ->
                                 Suspects.isSuspect(one.result.observations().untestedReasons()))
                         .thenComparing(one -> hasPassed(one.result))
@@ -53,27 +54,27 @@ record Judged(Planned episode, List<RunResult> all, RunResult result, List<Failu
                                         .most()));
     }
 
-    private static List<FailureKind> symptoms(Planned episode, RunResult result) throws IOException {
+    private static List<FailureKind> symptoms(PlannedEpisode episode, RunResult result) throws IOException {
         if (result.conclusion() != Conclusion.VIOLATED) {
             return List.of();
         }
         Set<FailureKind.Category> excused = result.observations().interrupted()
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
-                : episode.kind() == Planned.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+                : episode.kind() == PlannedEpisode.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
         return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
                 .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
                 .toList();
     }
 
     /** The other workloads that have failed too. */
-    List<Judged> otherFailures() throws IOException {
-        List<Judged> others = new ArrayList<>();
+    List<EpisodeResult> otherFailures() throws IOException {
+        List<EpisodeResult> others = new ArrayList<>();
         for (RunResult other : all) {
             if (!other.equals(result)) {
-                others.add(new Judged(episode, all, other, symptoms(episode, other)));
+                others.add(new EpisodeResult(episode, all, other, symptoms(episode, other)));
             }
         }
-        return others.stream().filter(Judged::hasFailed).toList();
+        return others.stream().filter(EpisodeResult::hasFailed).toList();
     }
 
     boolean hasFailed() {
@@ -125,7 +126,7 @@ record Judged(Planned episode, List<RunResult> all, RunResult result, List<Failu
     }
 
     /** The line of an episode that could not run. */
-    static Entry.Episode unstarted(Planned episode, Duration failover, String reason) {
+    static Entry.Episode unstarted(PlannedEpisode episode, Duration failover, String reason) {
         return new Entry.Episode(
                 episode.number(),
                 episode.drawn().workload(),

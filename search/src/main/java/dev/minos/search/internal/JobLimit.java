@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
  * How many jobs may run. One is added while episodes leave processors idle, and taken away while threads have to wait
  * for them, since late threads miss the moments that faults aim at. Safe for use by many threads.
  */
-final class Headroom {
+final class JobLimit {
     private static final double ROOMY_UTILIZATION = 0.8;
     private static final double ROOMY_DELAY_MILLIS = 1;
     private static final double CROWDED_DELAY_MILLIS = 4;
@@ -25,7 +25,7 @@ final class Headroom {
     /** How many episodes in a row had room; if negative, how many had none. */
     private int streak;
 
-    Headroom(int least, int most) {
+    JobLimit(int least, int most) {
         this.least = least;
         this.most = most;
         this.allowed = least;
