@@ -6,6 +6,7 @@ import dev.minos.fault.internal.support.Threads;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * <p>A thread that waits for a FUSE reply cannot be killed until the reply comes or the device is closed. If it shared the
  * descriptor of the device, a killed process would never end. Each call therefore runs in a thread with a descriptor table
  * of its own, which has only what the JVM opened at its start. That thread cannot read a jar, so it must use only the JDK
- * and classes that are already loaded.
+ * and classes that are already loaded. It must not log or start a thread, which would inherit its table.
  */
 public final class FileProbe {
     /** The number is the same on x86-64 and ARM64. */
@@ -158,15 +159,20 @@ public final class FileProbe {
 
     /** The lowest descriptor of the JDK's {@code lib/modules}, or that of the standard error if there is none. */
     private static int runtimeImage() {
-        return descriptors().filter(FileProbe::isRuntimeImage).min().orElse(2);
+        try {
+            String image = new File(System.getProperty("java.home"), "lib/modules").getCanonicalPath();
+            return descriptors().filter(number -> refersTo(number, image)).min().orElse(2);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private static boolean isRuntimeImage(int descriptor) {
+    private static boolean refersTo(int descriptor, String file) {
         try {
-            // The link has a suffix if the JDK has been replaced meanwhile.
+            // The link has a suffix if the file has been replaced meanwhile.
             return Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
                     .toString()
-                    .contains("/lib/modules");
+                    .startsWith(file);
         } catch (IOException closed) {
             return false;
         }
