@@ -70,7 +70,8 @@ def measure(build: Path, work: Path, lock: int) -> int:
     if not writes.exists():
         classes = ":".join("scenarios/target/" + part for part in ("test-classes", "classes", "lib/*"))
         benchmark = "dev.minos.cli.bench.internal.WarmWritesBench"
-        options = ["-XX:+UseSerialGC", "-Drounds=9", f"-Dresults={writes}", "-cp", classes]
+        tuning = ["-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC"]
+        options = [*tuning, "-Drounds=9", f"-Dresults={writes}", "-cp", classes]
         subprocess.run(["java", *options, benchmark, "./minos", "etcd"], cwd=build, check=True)
     worst = 0
     for arguments in SEARCHES:

@@ -4,7 +4,7 @@ network: namespace
 nodes: 3
 peers: {each: '{raft}'}
 environment: {CLASSPATH: '{here}/classes:{here}/libs/*'}
-command: [java, -Xmx256m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
+command: [java, -Xmx256m, -XX:+IgnoreUnrecognizedVMOptions, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
           --add-opens=java.base/java.lang=ALL-UNNAMED, --add-opens=java.base/sun.nio.ch=ALL-UNNAMED,
           --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED, --add-opens=java.management/sun.management=ALL-UNNAMED,
           HazelcastNode, '{host}', '{http-port}', '{raft-port}', '{peers}']

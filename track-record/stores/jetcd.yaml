@@ -9,6 +9,6 @@ command: [etcd, '--name={id}', '--data-dir={data}', '--listen-client-urls=http:/
           '--election-timeout={election-min-ms}', '--heartbeat-interval={heartbeat-ms}']
 client:
   shared: true
-  command: [java, -Xmx256m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
+  command: [java, -Xmx256m, -XX:+IgnoreUnrecognizedVMOptions, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
             -cp, '{here}/classes:{here}/libs/*', JetcdClient, '{endpoints}']
   supports: [cas, delete, status, leader]

@@ -22,7 +22,7 @@ files:
       <raft.REDIRECT/>
     </config>
 environment: {CLASSPATH: '{here}/classes:{here}/libs/*'}
-command: [java, -Xmx256m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
+command: [java, -Xmx256m, -XX:+IgnoreUnrecognizedVMOptions, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
           -Djava.net.preferIPv4Stack=true, '-Djava.io.tmpdir={home}', -DdirtyReads=false, JGroupsNode, '{id}', '{host}', '{http-port}', '{peers}']
 
 status: {get: /status, leader: /leader, id: '{id}'}

@@ -4,7 +4,7 @@ network: namespace
 peers: {each: '{id}@{raft}'}
 election-timeout: {default: 1s}
 environment: {CLASSPATH: '{here}/classes:{here}/libs/*'}
-command: [java, -Xmx256m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
+command: [java, -Xmx256m, -XX:+IgnoreUnrecognizedVMOptions, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -XX:-UsePerfData, -Djdk.net.hosts.file=/etc/hosts,
           '-Djava.io.tmpdir={home}', -Dorg.slf4j.simpleLogger.showDateTime=true, -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS,
           RatisNode, '{id}', '{host}', '{http-port}', '{raft-port}', '{peers}', '{data}', '{election-min-ms}']
 

@@ -22,6 +22,7 @@ command:
   - java
   # Several small JVMs share a few cores.
   - -Xmx256m
+  - -XX:+IgnoreUnrecognizedVMOptions
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -XX:-UsePerfData

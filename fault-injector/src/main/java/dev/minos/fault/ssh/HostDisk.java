@@ -56,7 +56,8 @@ public final class HostDisk {
         String quoted = SshConnection.quote(directory.toString());
         ssh.atEnd("umount -l " + quoted);
         RemoteShell server = ssh.converse("cd " + SshConnection.quote(programs.toString()) + " && exec " + JAVA
-                + " -Xmx256m -XX:+UseSerialGC -Djna.tmpdir=. -cp 'classes:*' " + DiskServer.class.getName() + " "
+                + " --enable-native-access=ALL-UNNAMED -Xmx256m -XX:+UseSerialGC -Djna.tmpdir=. -cp 'classes:*' "
+                + DiskServer.class.getName() + " "
                 + quoted
                 + " " + SshConnection.quote(home.resolve("store").toString()) + " " + seed + " 2>errors");
         long pid;
