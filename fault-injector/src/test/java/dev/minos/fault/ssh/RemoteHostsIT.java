@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Faults on hosts behind real sshds, each in a network namespace of its own; what they do is seen from outside. */
 @Timeout(300)
@@ -126,10 +124,26 @@ class RemoteHostsIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Toolset.class)
+    // Each toolset has a method of its own, so that .ci/slice puts them into different slices.
+    @Test
     @TakesLong
-    void faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection(Toolset tools) throws Exception {
+    void faultsWorkWithGnuTools() throws Exception {
+        faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection(Toolset.GNU);
+    }
+
+    @Test
+    @TakesLong
+    void faultsWorkWithRustTools() throws Exception {
+        faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection(Toolset.RUST);
+    }
+
+    @Test
+    @TakesLong
+    void faultsWorkWithBusyBox() throws Exception {
+        faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection(Toolset.BUSYBOX);
+    }
+
+    private void faultsOverSshShowOnTheHostsAndNothingOutlivesTheConnection(Toolset tools) throws Exception {
         tools.linkInto(directory.resolve("bin"));
         String obstacle = Hosts.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));

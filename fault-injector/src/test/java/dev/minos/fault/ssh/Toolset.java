@@ -29,6 +29,10 @@ enum Toolset {
                     Files.createSymbolicLink(directory.resolve(home.relativize(tool)), tool);
                 }
             }
+            // Hosts need an env that executes its command in place, and that of version 0.0.17 forks.
+            if (forks(directory.resolve("env"))) {
+                Files.delete(directory.resolve("env"));
+            }
         } else if (this == BUSYBOX) {
             Optional<Path> busybox = Tools.find("busybox");
             assumeTrue(busybox.isPresent(), "busybox is missing: apt-get install busybox");
@@ -39,5 +43,10 @@ enum Toolset {
                 }
             }
         }
+    }
+
+    private static boolean forks(Path env) throws IOException {
+        String pids = Tools.run(List.of("sh", "-c", "echo $$; exec \"$0\" sh -c 'echo $$'", env.toString()));
+        return pids.lines().distinct().count() > 1;
     }
 }
