@@ -150,6 +150,11 @@ public final class ScenarioRun {
         engine = other;
     }
 
+    /** Not API. */
+    public RunState state() {
+        return state;
+    }
+
     public void interrupt() {
         state.interrupt();
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,7 @@ public record Entry(
      * @param steps the steps by which the store changes its files, as far as they were learned in this episode
      * @param struck the faults that struck at such a step, each as {@code FAULT at STEP}
      * @param companions the workloads that ran beside {@code workload}, as far as they have a verdict
+     * @param time null if it could not run, and in the journals of earlier releases
      */
     public record Episode(
             long number,
@@ -86,7 +88,8 @@ public record Entry(
             boolean failedOver,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> steps,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> struck,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> companions) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> companions,
+            @Nullable Time time) {
         /** The workloads that have a verdict. */
         List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());
@@ -132,9 +135,17 @@ public record Entry(
                     failedOver,
                     List.of(),
                     List.of(),
-                    List.of());
+                    List.of(),
+                    null);
         }
     }
+
+    /**
+     * @param faults how many took effect in an episode
+     * @param phases the milliseconds of each of its phases
+     * @param afterMillis from the start of the search to its end
+     */
+    public record Time(int faults, Map<String, Long> phases, long afterMillis) {}
 
     /**
      * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.

@@ -85,6 +85,11 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
         return result.conclusion() == Conclusion.EXPECTED;
     }
 
+    Entry.Episode entry(
+            Duration failover, RunEvents events, CrashRecord crashes, @Nullable String gap, String finding) {
+        return entry(failover, events, crashes, gap, finding, null);
+    }
+
     /**
      * Its line in the journal.
      *
@@ -92,7 +97,12 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
      * @param finding the key of its finding; empty if it has none
      */
     Entry.Episode entry(
-            Duration failover, RunEvents events, CrashRecord crashes, @Nullable String gap, String finding) {
+            Duration failover,
+            RunEvents events,
+            CrashRecord crashes,
+            @Nullable String gap,
+            String finding,
+            Entry.@Nullable Time time) {
         boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
         Stream<String> struck = events.strikes().stream()
                 .flatMap(strike -> strike.during().isEmpty()
@@ -122,7 +132,8 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                 all.stream()
                         .filter(other -> hasPassed(other) && !other.equals(result))
                         .map(this::workload)
-                        .toList());
+                        .toList(),
+                time);
     }
 
     /** The line of an episode that could not run. */

@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Groups failed episodes by cause, keeps the first of each group, and finds a scenario that reproduces it. Belongs to one
- * thread, except for {@link #interrupt}.
+ * thread, except for {@link #reproduce} and {@link #interrupt}.
  */
 final class Findings {
     private static final String SCENARIO = "finding.yaml";
@@ -42,7 +44,7 @@ final class Findings {
     private final Symptoms seen = new Symptoms();
 
     private volatile boolean interrupted;
-    private volatile @Nullable Reproducer reproducer;
+    private final Set<Reproducer> running = ConcurrentHashMap.newKeySet();
 
     Findings(SearchDirectory directory, ScenarioRun.Setup setup, Consumer<String> told) {
         this.directory = directory;
@@ -140,43 +142,36 @@ final class Findings {
     }
 
     /**
-     * Replays a finding on fresh clusters.
+     * Returns the finding after its replays on fresh clusters. Several threads may call this at once.
      *
      * @param earlier the episodes before it on its cluster
-     * @param shrinks whether it is made smaller first
      */
-    void reproduce(
-            Entry.Finding finding,
-            FailureKind kind,
-            List<Scenario> earlier,
-            Duration time,
-            int replays,
-            boolean shrinks)
+    Entry.Finding reproduce(
+            Entry.Finding finding, FailureKind kind, List<Scenario> earlier, ReplayTime allowed, int replays)
             throws IOException, InterruptedException {
         Path run = directory.path().resolve(finding.run());
         // The trials of a slow store can use up the time that was meant for replays.
-        Reproducer.Budget budget =
-                new Reproducer.Budget(time, shrinks ? ReplayTime.CONFIRMATION : Duration.ZERO, replays, MAX_CANDIDATES);
-        Entry.Reproduction reproduction;
+        Reproducer.Budget budget = new Reproducer.Budget(
+                allowed.time(), allowed.shrinks() ? ReplayTime.CONFIRMATION : Duration.ZERO, replays, MAX_CANDIDATES);
         try {
             Reproducer current = reproducer(run, kind, earlier);
-            reproducer = current;
+            running.add(current);
             if (interrupted) {
-                return;
+                return finding;
             }
-            Reproduction result = shrinks || finding.reproduction().plan().size() > MAX_FAULTS
-                    ? current.shrink(budget)
-                    : current.confirm(budget);
-            reproduction = write(result, run, current.nearest());
+            Reproduction result =
+                    allowed.shrinks() || finding.reproduction().plan().size() > MAX_FAULTS
+                            ? current.shrink(budget)
+                            : current.confirm(budget);
+            return finding.with(write(result, run, current.nearest()));
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
             }
-            return;
+            return finding;
         } finally {
-            Trees.remove(directory.work().resolve(REPLAYS));
+            Trees.remove(directory.work().resolve(REPLAYS + "-" + run.getFileName()));
         }
-        directory.add(Entry.of(finding.with(reproduction)));
     }
 
     private Reproducer reproducer(Path run, FailureKind kind, List<Scenario> earlier) throws IOException {
@@ -184,7 +179,8 @@ final class Findings {
                 run,
                 kind,
                 earlier,
-                new Reproducer.Workplace(setup, directory.work().resolve(REPLAYS), line -> {}));
+                new Reproducer.Workplace(
+                        setup, directory.work().resolve(REPLAYS + "-" + run.getFileName()), line -> {}));
     }
 
     private Entry.Reproduction write(Reproduction result, Path run, List<String> nearest) throws IOException {
@@ -202,9 +198,6 @@ final class Findings {
 
     void interrupt() {
         interrupted = true;
-        Reproducer running = reproducer;
-        if (running != null) {
-            running.interrupt();
-        }
+        running.forEach(Reproducer::interrupt);
     }
 }

@@ -1,29 +1,35 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Saturation;
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import dev.minos.scenario.internal.reuse.MachineUse;
 
 /**
- * How many jobs may run. One is added while episodes leave processors idle, and taken away while threads have to wait
- * for them, since late threads miss the moments that faults aim at. Safe for use by many threads.
+ * Decides how many jobs may run, from the processor time and the memory that a job was measured to use. Jobs end again
+ * on a saturated machine, since late threads miss the moments that faults aim at. Safe for use by many threads.
  */
 final class JobLimit {
-    private static final double ROOMY_UTILIZATION = 0.8;
-    private static final double ROOMY_DELAY_MILLIS = 1;
+    private static final double ROOMY_UTILIZATION = 0.75;
+    private static final double CROWDED_UTILIZATION = 0.95;
     private static final double CROWDED_DELAY_MILLIS = 4;
+    private static final int MOST_JOBS_OF_A_CORE = 3;
 
-    /** Linux prefers a thread that has slept, so the delay may stay small while the nodes starve. */
-    private static final double CROWDED_UTILIZATION = 0.97;
+    /** The mean covers about so many seconds, so that it includes starts and restarts. */
+    private static final int MEAN_SECONDS = 12;
 
-    /** The load of a start is not measured, so its {@linkplain Start#cost cost} must be small. */
-    private static final Duration CHEAP_START = Duration.ofSeconds(3);
+    /** A change needs so many seconds to show. */
+    private static final int SETTLING_SECONDS = 3;
+
+    /** A cluster grows, and a node that the kernel kills for lack of memory would look like a crash. */
+    private static final int MEMORY_MARGIN = 3;
 
     private final int least;
     private int most;
     private int allowed;
-    /** How many episodes in a row had room; if negative, how many had none. */
-    private int streak;
+    private int samples;
+    private int steadySeconds;
+    private double utilization;
+    private double utilizationOfAJob;
+    private long bytesOfAJob = 1;
 
     JobLimit(int least, int most) {
         this.least = least;
@@ -31,27 +37,46 @@ final class JobLimit {
         this.allowed = least;
     }
 
-    /** From an episode whose clients kept a rate. Returns the number of jobs from now on. */
-    synchronized int learn(Saturation load, Duration startCost) {
-        if (load.schedulingDelayMillis() >= CROWDED_DELAY_MILLIS || load.cpuUtilization() >= CROWDED_UTILIZATION) {
-            streak = Math.min(0, streak) - 1;
-        } else if (startCost.compareTo(CHEAP_START) < 0
-                && load.cpuUtilization() <= ROOMY_UTILIZATION
-                && load.schedulingDelayMillis() <= ROOMY_DELAY_MILLIS) {
-            streak = Math.max(0, streak) + 1;
-        } else {
-            streak = 0;
+    /**
+     * Takes one sample a second, and returns the number of jobs from now on.
+     *
+     * @param started the running jobs whose first cluster has started; waiting for them staggers the starts
+     */
+    synchronized int learn(MachineUse machine, int running, int started) {
+        samples = Math.min(samples + 1, MEAN_SECONDS);
+        utilization += (machine.utilization() - utilization) / samples;
+        utilizationOfAJob += (machine.utilization() / running - utilizationOfAJob) / samples;
+        bytesOfAJob = Math.max(bytesOfAJob, machine.usedBytes() / running);
+        steadySeconds = running == allowed && started == allowed ? steadySeconds + 1 : Math.min(0, steadySeconds);
+        double room = ROOMY_UTILIZATION - Math.max(utilization, utilizationOfAJob * allowed);
+        if (steadySeconds < SETTLING_SECONDS) {
+            return allowed;
         }
-        // As many episodes as there are jobs, since the first ones may have begun before the last change.
-        if (Math.abs(streak) >= allowed) {
-            allowed = Math.max(least, Math.min(most, allowed + Integer.signum(streak)));
-            streak = 0;
-            notifyAll();
+        if (utilization >= CROWDED_UTILIZATION || machine.freeBytes() < bytesOfAJob) {
+            retireOne();
+        } else if (room > 0) {
+            double fitting = Math.min(
+                    Math.ceil(room / utilizationOfAJob),
+                    Math.floorDiv(machine.freeBytes(), MEMORY_MARGIN * bytesOfAJob));
+            int wanted = allowed + (int) Math.min(allowed, fitting);
+            allowed = Math.max(least, Math.min(wanted, Math.min(most, MOST_JOBS_OF_A_CORE * machine.cores())));
         }
         return allowed;
     }
 
-    /** No job is added any more, and those that were added end. Returns whether there were any. */
+    /** Late threads show a CPU quota, and programs outside a container, which the utilization may miss. */
+    synchronized void learn(Saturation ofEpisode) {
+        if (ofEpisode.schedulingDelayMillis() >= CROWDED_DELAY_MILLIS && steadySeconds >= SETTLING_SECONDS) {
+            retireOne();
+        }
+    }
+
+    private void retireOne() {
+        steadySeconds = allowed > least ? -MEAN_SECONDS : 0;
+        allowed = Math.max(least, allowed - 1);
+    }
+
+    /** No job is added any more, and those that were added end. Returns false if none could be added before. */
     synchronized boolean giveUp() {
         boolean hadMore = most > least;
         most = least;
@@ -59,15 +84,7 @@ final class JobLimit {
         return hadMore;
     }
 
-    /** @param job counted from 0 */
-    synchronized boolean admits(int job) {
-        return job < allowed;
-    }
-
-    /** Waits until the job may run, or the search is over. */
-    synchronized void await(int job, BooleanSupplier isOver) throws InterruptedException {
-        while (job >= allowed && !isOver.getAsBoolean()) {
-            wait(50);
-        }
+    synchronized int allowed() {
+        return allowed;
     }
 }

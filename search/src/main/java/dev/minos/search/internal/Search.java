@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Trees;
+import dev.minos.fault.Waiting;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
@@ -9,7 +10,6 @@ import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.Saturation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.data.ValueLimits;
@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
+import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.SystemUnderTest;
@@ -32,23 +33,30 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs episodes until the time is over, in one or more jobs that each have a thread and a cluster. All but the episodes
- * themselves happens under this object's lock, so the other jobs wait while a finding is replayed. {@link #run} is
+ * Runs episodes until the time is over, in one or more jobs that each have a thread and a cluster. Episodes and replays
+ * run in parallel, and all else happens under this object's lock. {@link #run} is
  * called once; {@link #interrupt} may come from any thread.
  */
 public final class Search {
     private static final int MAX_WARNINGS = 5;
-    /** How long a fault may outlast the time of the search. */
-    private static final Duration OVERTIME = Duration.ofSeconds(5);
+    /** Faults end with the time of the search, but an episode has at least so long for them. */
+    private static final Duration LEAST_BUDGET = Duration.ofSeconds(3);
+
+    /** No episode begins if the start of a cluster would outlast the search by more than this. */
+    private static final Duration OVERTIME = Duration.ofSeconds(3);
+
+    private final SearchedSystem system;
 
     private final Settings settings;
     private final Scope scope;
@@ -56,20 +64,21 @@ public final class Search {
     private final Listener listener;
     private final Findings findings;
     private final Episodes episodes;
-    private final JobLimit headroom;
-    private final List<Job> jobs = new ArrayList<>();
+    private final JobLimit limit;
+    private final List<Job> jobs = new CopyOnWriteArrayList<>();
     private final Suspects suspects = new Suspects();
     private final Set<String> warned = new HashSet<>();
     private final long began = System.nanoTime();
-    /** The other jobs wait for the first episodes, which show whether the store matches its file and how fast it is. */
-    private final CountDownLatch opened = new CountDownLatch(1);
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final AtomicBoolean knowsValues = new AtomicBoolean();
 
     private Duration reproducing = Duration.ZERO;
     private long lastNumber;
     private int mostAtOnce;
-    private boolean knowsValues;
+    private volatile Duration latestStart = Duration.ZERO;
     private volatile boolean interrupted;
-    private volatile boolean isOver;
+    /** Further jobs wait for the first cluster, which shows whether the store matches its file. */
+    private volatile boolean hasStarted;
 
     /**
      * @param seed of this shard
@@ -99,11 +108,9 @@ public final class Search {
         findings = new Findings(directory, setup(system.systems()), listener::line);
         lastNumber = directory.earlier().episodes();
         episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
-        headroom = new JobLimit(settings.jobs(), settings.mostJobs());
+        limit = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
-        for (int index = 0; index < settings.mostJobs(); index++) {
-            jobs.add(new Job(system, index));
-        }
+        this.system = system;
     }
 
     private ScenarioRun.Setup setup(ScenarioRun.Systems systems) {
@@ -111,28 +118,29 @@ public final class Search {
         return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere).withDrawnFaults();
     }
 
-    /** One cluster at a time, and the episodes that run on it. It tells them of each cluster that has started. */
+    /** A thread that runs episodes and their replays, on one cluster at a time. */
     private final class Job extends ForwardingSystems {
         private final int index;
         private final ClusterUse use;
         private final Path work;
         private final WarmCluster warm;
         private long madeNanos;
-        private volatile boolean hasStarted;
+        private final Thread thread;
+        private volatile boolean isUp;
         private int failuresInARow;
 
-        /** The cluster, while all its episodes have passed. */
-        private @Nullable SystemUnderTest healthy;
+        private @Nullable SystemUnderTest cluster;
 
         /** The scenarios that have run on the cluster, the latest first. */
         private final List<Scenario> latest = new ArrayList<>();
 
-        Job(SearchedSystem system, int index) {
+        Job(int index) {
             super(system.systems());
             this.index = index;
             use = new ClusterUse(index == 0);
             work = index == 0 ? directory.work() : directory.work().resolve("job-" + (index + 1));
             warm = new WarmCluster(setup(this), work);
+            thread = new Thread(this::run, "search-job-" + (index + 1));
         }
 
         @Override
@@ -149,7 +157,9 @@ public final class Search {
                     madeNanos == 0 ? null : Start.of(system.cluster(), Duration.ofNanos(System.nanoTime() - madeNanos));
             super.whenStarted(system, stopped);
             hasStarted = true;
-            healthy = system;
+            isUp = true;
+            cluster = system;
+            latestStart = start == null ? latestStart : start.took();
             if (start != null && episodes.started(use, system.cluster(), start)) {
                 synchronized (Search.this) {
                     directory.add(Entry.of(scope.entry()));
@@ -158,76 +168,66 @@ public final class Search {
             madeNanos = 0;
         }
 
-        void run() throws IOException, InterruptedException {
+        private void run() {
             try (warm) {
-                for (long number = next(); number > 0; number = next()) {
-                    episode(this, number);
-                    if (hasStarted && episodes.isMeasured(use)) {
-                        opened.countDown();
-                    }
+                while (index < limit.allowed() && !isOver()) {
+                    episode(this);
                 }
-            } finally {
-                isOver = true;
-                opened.countDown();
+            } catch (IOException | InterruptedException | RuntimeException | Error e) {
+                failure.compareAndSet(null, e);
+                interrupt();
             }
-        }
-
-        private long next() throws IOException, InterruptedException {
-            if (!headroom.admits(index)) {
-                warm.discard();
-                headroom.await(index, () -> isOver);
-            }
-            long number = nextNumber();
-            reportLateCrash(this);
-            return number;
         }
     }
 
     /** @throws IOException if clusters do not start, or the directory cannot be written */
     public void run() throws IOException, InterruptedException {
         directory.add(Entry.of(scope.entry()));
-        List<FutureTask<Boolean>> others = new ArrayList<>();
-        for (Job job : jobs.subList(1, jobs.size())) {
-            others.add(new FutureTask<>(() -> {
-                opened.await();
-                return runOrEndAll(job);
-            }));
-            new Thread(others.get(others.size() - 1), "search-job-" + (others.size() + 1)).start();
-        }
-        Throwable failure = null;
         try {
-            runOrEndAll(jobs.get(0));
-        } finally {
-            for (FutureTask<Boolean> other : others) {
-                try {
-                    other.get();
-                } catch (ExecutionException e) {
-                    failure = e.getCause();
+            for (admit(1); !Waiting.until(this::isOver, Duration.ofSeconds(1)); ) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
                 }
+                jobs.removeIf(job -> !job.thread.isAlive());
+                int allowed = limit.learn(MachineUse.sample(), Math.max(1, jobs.size()), (int)
+                        jobs.stream().filter(job -> job.isUp).count());
+                admit(hasStarted ? allowed : 1);
             }
-        }
-        if (failure instanceof RuntimeException unchecked) {
-            throw unchecked;
-        } else if (failure != null) {
-            throw failure instanceof IOException io ? io : new IOException(Reason.of(failure), failure);
-        }
-    }
-
-    private boolean runOrEndAll(Job job) throws IOException, InterruptedException {
-        try {
-            job.run();
-            return true;
-        } catch (IOException | InterruptedException | RuntimeException e) {
+        } catch (InterruptedException | RuntimeException e) {
             interrupt();
             throw e;
+        } finally {
+            for (Job job : jobs) {
+                job.thread.join();
+            }
+        }
+        Throwable first = failure.get();
+        if (first instanceof RuntimeException unchecked) {
+            throw unchecked;
+        } else if (first != null) {
+            throw first instanceof IOException io ? io : new IOException(Reason.of(first), first);
         }
     }
 
-    /** 0 when the search is over. */
-    private synchronized long nextNumber() {
-        if (interrupted || isOver || left().isNegative() || isSatisfied()) {
-            return 0;
+    private synchronized void admit(int allowed) {
+        for (int index = 0; index < allowed; index++) {
+            if (!jobs.stream().map(job -> job.index).toList().contains(index)) {
+                Job job = new Job(index);
+                jobs.add(job);
+                job.thread.start();
+            }
         }
+        if (allowed > mostAtOnce) {
+            mostAtOnce = allowed;
+            listener.line("jobs     " + allowed + ", since processors are idle; --jobs sets the number");
+        }
+    }
+
+    private boolean isOver() {
+        return interrupted || left().isNegative() || left().plus(OVERTIME).compareTo(latestStart) < 0 || isSatisfied();
+    }
+
+    private synchronized long nextNumber() {
         listener.progress(directory.own(), "");
         return ++lastNumber;
     }
@@ -244,16 +244,19 @@ public final class Search {
         return settings.time().minus(elapsed());
     }
 
-    private void episode(Job job, long number) throws IOException, InterruptedException {
-        PlannedEpisode next = episodes.next(number, job.use)
-                .within(Duration.ofSeconds(Math.max(0, left().toSeconds())).plus(OVERTIME));
-        if (job.index == 0 && !job.use.isOpening()) {
+    private void episode(Job job) throws IOException, InterruptedException {
+        PlannedEpisode next = episodes.next(nextNumber(), job.use);
+        // Large values may overwhelm a store whose timeouts the search has shortened.
+        if (perform(job, next)
+                && job.use.timeout() == 0
+                && scope.padsValues()
+                && !isOver()
+                && !knowsValues.getAndSet(true)) {
             findValueLimits(job);
         }
-        perform(job, next);
         reportLateCrash(job);
         if (episodes.hasSpoiled(next)) {
-            job.healthy = null;
+
             job.warm.discard();
         }
     }
@@ -266,103 +269,110 @@ public final class Search {
     }
 
     private void repeat(Job job, Scenario scenario) throws IOException, InterruptedException {
-        long number;
-        synchronized (this) {
-            number = ++lastNumber;
-        }
+
         job.warm.judgeAgain();
-        perform(job, PlannedEpisode.repeating(number, scenario));
+        perform(job, PlannedEpisode.repeating(nextNumber(), scenario));
     }
 
-    private void perform(Job job, PlannedEpisode next) throws IOException, InterruptedException {
+    /** Returns whether every workload of the episode has passed. */
+    private boolean perform(Job job, PlannedEpisode next) throws IOException, InterruptedException {
         if (interrupted || isSatisfied()) {
-            return;
+            return false;
         }
         long number = next.number();
         Path run = job.work.resolve("episode");
         Trees.remove(run);
         List<RunResult> results;
         try {
+            job.warm.limit(running -> running.compareTo(
+                            left().isNegative() && next.kind() != PlannedEpisode.Kind.REGRESSION
+                                    ? LEAST_BUDGET
+                                    : Duration.ofMinutes(5))
+                    > 0);
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);
         } catch (IOException | CannotInjectException | RuntimeException e) {
-            job.healthy = null;
+
             couldNotRun(job, number, next, run, e);
-            return;
+            return false;
         }
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
-        if (results.stream().anyMatch(result -> result.conclusion() != Conclusion.EXPECTED)) {
-            job.healthy = null;
-        }
-        judge(job, number, next, results);
+
+        Found found = judge(job, number, next, results);
         for (RunResult result : results) {
             Trees.remove(result.directory());
         }
+        if (found != null && settings.replays() > 0) {
+            reproduce(job, found);
+        }
+        return results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
     }
 
-    /** Probes the values once, on a cluster that is then judged and replaced, since it keeps the large ones. */
     private void findValueLimits(Job job) throws IOException, InterruptedException {
-        SystemUnderTest system = job.healthy;
-        if (!knowsValues && system != null && scope.padsValues()) {
-            knowsValues = true;
-            ValueLimits limits;
-            try {
-                limits = ValueLimits.find(system);
-            } catch (RuntimeException e) {
-                listener.line("values   could not be probed: " + Reason.of(e));
-                limits = ValueLimits.NONE;
-            }
-            episodes.padWithin(limits);
-            int most = limits.bytes().values().stream().reduce(0, Math::max);
-            listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
-                    + " were accepted; episodes keep within that");
-            if (!limits.harmful().isEmpty()) {
-                listener.line("values   a node failed after a value of "
-                        + Collections.max(limits.harmful().values()) + " bytes");
-                repeat(
-                        job,
-                        job.latest.stream()
-                                .map(limits::withHarmfulValues)
-                                .flatMap(Optional::stream)
-                                .findFirst()
-                                .orElse(job.latest.get(0)));
-            }
-            reportLateCrash(job);
-            job.warm.discard();
+
+        ValueLimits limits;
+        try {
+            limits = ValueLimits.find(Objects.requireNonNull(job.cluster));
+        } catch (RuntimeException e) {
+            listener.line("values   could not be probed: " + Reason.of(e));
+            limits = ValueLimits.NONE;
+        }
+        episodes.padWithin(limits);
+        int most = limits.bytes().values().stream().reduce(0, Math::max);
+        listener.line("values   " + (most == 0 ? "only short ones" : "up to " + most + " bytes")
+                + " were accepted; episodes keep within that");
+        if (!limits.harmful().isEmpty()) {
+            listener.line("values   a node failed after a value of "
+                    + Collections.max(limits.harmful().values()) + " bytes");
+            repeat(
+                    job,
+                    job.latest.stream()
+                            .map(limits::withHarmfulValues)
+                            .flatMap(Optional::stream)
+                            .findFirst()
+                            .orElse(job.latest.get(0)));
         }
     }
 
-    private synchronized void judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
+    private record Found(Entry.Finding finding, FailureKind kind) {}
+
+    /** Records an episode, and returns its finding if that is new. */
+    private synchronized @Nullable Found judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
             throws IOException, InterruptedException {
         EpisodeResult judged = EpisodeResult.of(next, results, symptoms -> findings.unexplained(symptoms) != null);
         RunResult result = judged.result();
         if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
-            return;
+            return null;
         }
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
         CrashRecord crashes = CrashRecord.read(run);
         Entry.Scope before = scope.entry();
         String gap = episodes.ended(job.use, next, result, events);
+        if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
+            gap = "None of its faults took effect.";
+        }
+        Entry.Time time = new Entry.Time(
+                events.strikes().size(), job.warm.phaseMillis(), elapsed().toMillis());
         if (!before.equals(scope.entry())) {
             directory.add(Entry.of(scope.entry()));
         }
         results.forEach(one -> warn(number, one));
-        adaptJobs(next, result);
+        Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         List<FailureKind> symptoms = judged.symptoms();
         if (symptoms.isEmpty()) {
-            record(judged.entry(episodes.failover(), events, crashes, gap, ""));
+            record(judged.entry(episodes.failover(), events, crashes, gap, "", time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
-            return;
+            return null;
         }
         FailureKind kind = findings.unexplained(symptoms);
         Entry.Finding finding = kind == null || findings.recurs(next.fitted(), kind, symptoms)
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(judged.entry(episodes.failover(), events, crashes, gap, key));
+        record(judged.entry(episodes.failover(), events, crashes, gap, key, time));
         episodes.failed(job.use, next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
@@ -371,37 +381,25 @@ public final class Search {
             if (settings.stopsAtFinding()) {
                 jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
             }
-            reproduce(job, finding, kind);
+            return new Found(finding, kind);
         }
+        return null;
     }
 
-    private void adaptJobs(PlannedEpisode next, RunResult result) {
-        Saturation load = result.conditions().saturation();
-        // The clients of a burst take all the time that they can get, so no trial should run beside the first ones.
-        boolean isTelling = next.kind() == PlannedEpisode.Kind.MEASURING
-                ? !scope.repertoire().reportsLeader()
-                : next.author() != null && !next.drawn().draft().flow().saturates();
-        if (load == null || !isTelling) {
-            return;
+    private void reproduce(Job job, Found found) throws IOException, InterruptedException {
+        ReplayTime allowed;
+        synchronized (this) {
+            allowed = ReplayTime.of(settings, left(), reproducing, episodes.failover());
+            listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         }
-        int allowed = headroom.learn(load, episodes.start().cost());
-        if (allowed > mostAtOnce) {
-            mostAtOnce = allowed;
-            listener.line("jobs     " + allowed + ", since processors are idle; --jobs sets the number");
-        }
-    }
-
-    private void reproduce(Job job, Entry.Finding finding, FailureKind kind) throws IOException, InterruptedException {
-        if (settings.replays() == 0) {
-            return;
-        }
-        ReplayTime allowed = ReplayTime.of(settings, left(), reproducing, episodes.failover());
-        listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
-        List<Scenario> earlier = job.warm.earlier();
         job.warm.discard();
         Duration before = elapsed();
-        findings.reproduce(finding, kind, earlier, allowed.time(), settings.replays(), allowed.shrinks());
-        reproducing = reproducing.plus(elapsed().minus(before));
+        Entry.Finding replayed =
+                findings.reproduce(found.finding, found.kind, job.warm.earlier(), allowed, settings.replays());
+        synchronized (this) {
+            directory.add(Entry.of(replayed));
+            reproducing = reproducing.plus(elapsed().minus(before).dividedBy(limit.allowed()));
+        }
     }
 
     /** Random settings may not suit a store, so only a failure with its own settings, or several, end the search. */
@@ -410,15 +408,14 @@ public final class Search {
         if (interrupted || isSatisfied()) {
             return;
         }
-        if (mostAtOnce > settings.jobs() && headroom.giveUp()) {
+        if (mostAtOnce > settings.jobs() && limit.giveUp()) {
             episodes.dropped(next);
             listener.line("jobs     " + settings.jobs() + ", since an episode could not run beside others: "
                     + Reason.of(cause));
             return;
         }
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
-        boolean isHopeless = cause instanceof SystemFileException
-                || (jobs.stream().noneMatch(any -> any.hasStarted) && !hasOtherSettings);
+        boolean isHopeless = cause instanceof SystemFileException || (!hasStarted && !hasOtherSettings);
         record(EpisodeResult.unstarted(next, episodes.failover(), Reason.of(cause)));
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {

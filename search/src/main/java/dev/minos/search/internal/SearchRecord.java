@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,6 +61,8 @@ public final class SearchRecord {
     private long leaderChanges;
     private long unstartedInARow;
     private long withFaults;
+    private long judgedFaults;
+    private long elapsedMillis;
     private long passedWithFaults;
 
     /** A finding, and the directory of the search that has its files. */
@@ -123,6 +126,7 @@ public final class SearchRecord {
         operations += episode.operations();
         millis += episode.millis();
         failover = episode.failover();
+        elapsedMillis = episode.time() == null ? elapsedMillis : episode.time().afterMillis();
         boolean isUnstarted = episode.conclusion().equals(Conclusion.FAILED.text()) && episode.millis() == 0;
         unstartedInARow = isUnstarted ? unstartedInARow + 1 : 0;
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
@@ -140,6 +144,7 @@ public final class SearchRecord {
             return;
         }
         leaderChanges += episode.leaderChanges();
+        judgedFaults += episode.time() == null ? 0 : episode.time().faults();
         hasFailedOver |= episode.failedOver();
         episode.tested().forEach(workload -> workloads.merge(workload, 1L, Long::sum));
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
@@ -244,6 +249,15 @@ public final class SearchRecord {
                 ? List.of()
                 : List.of("Faults struck at " + struck() + " of the " + count(steps.size(), "step")
                         + " by which the store changed its files.");
+    }
+
+    /** The sentence on the rate of the faults of one invocation. */
+    public String faultRate() {
+        return String.format(
+                Locale.ROOT,
+                "%s took effect in episodes with a verdict, %.1f a minute.",
+                count(judgedFaults, "fault"),
+                judgedFaults * 60_000.0 / Math.max(1, elapsedMillis));
     }
 
     /** At how many steps a fault struck in an episode with a verdict. */

@@ -45,7 +45,8 @@ final class FindingsTest {
             RunResult episode = violated(Files.createDirectory(directory.work().resolve("episode")));
 
             Entry.Finding finding = findings.keep(episode, 7, KIND, List.of(KIND), Duration.ZERO);
-            findings.reproduce(finding, KIND, List.of(), Duration.ofSeconds(1), 1, false);
+            directory.add(Entry.of(
+                    findings.reproduce(finding, KIND, List.of(), new ReplayTime(Duration.ofSeconds(1), false), 1)));
 
             SearchRecord journal = SearchRecord.read(List.of(directory.path()));
             assertEquals(Conclusion.VIOLATED, journal.conclusion());

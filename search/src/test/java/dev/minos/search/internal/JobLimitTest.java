@@ -5,65 +5,72 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Saturation;
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
+import dev.minos.scenario.internal.reuse.MachineUse;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JobLimitTest {
-    private static final Saturation IDLE = new Saturation(0.3, 0.2);
-    private static final Saturation BUSY = new Saturation(0.95, 0.8);
-    private static final Saturation CROWDED = new Saturation(1, 12);
+    private static final long GIB = 1L << 30;
 
-    private static List<Integer> jobs(JobLimit headroom, Saturation... episodes) {
-        return Stream.of(episodes)
-                .map(load -> headroom.learn(load, Duration.ZERO))
-                .toList();
+    private final JobLimit limit = new JobLimit(1, 256);
+
+    /** Simulates jobs whose clusters take so long to start, and returns how many run at the end. */
+    private int simulate(int cores, long gibibytes, double coresOfAJob, int startSeconds, int seconds) {
+        int started = 0;
+        for (int second = 0, starting = 0; second < seconds; second++) {
+            int running = limit.allowed();
+            starting = started < running ? starting + 1 : 0;
+            started = starting == 0 || starting > startSeconds ? running : started;
+            double utilization = Math.min(1, running * coresOfAJob / cores);
+            limit.learn(
+                    new MachineUse(cores, utilization, running * GIB, (gibibytes - running) * GIB), running, started);
+        }
+        return limit.allowed();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.3, 2", "0.7, 10", "1.5, 1", "4, 20"})
+    void aMachineOf32CoresIsFilledWithinTwoMinutes(double coresOfAJob, int startSeconds) {
+        double used = simulate(32, 256, coresOfAJob, startSeconds, 120) * coresOfAJob;
+        assertTrue(used >= 24 && used < 30, used + " cores");
     }
 
     @Test
-    void jobsAreAddedWhileProcessorsAreIdleUpToTheLimit() {
-        assertEquals(List.of(2, 2, 3, 3, 3, 3), jobs(new JobLimit(1, 3), IDLE, IDLE, IDLE, IDLE, IDLE, IDLE));
-        assertEquals(List.of(2, 2, 2, 2), jobs(new JobLimit(1, 3), IDLE, IDLE, BUSY, IDLE));
+    void aStoreThatStartsSlowlyButMostlyWaitsGetsMoreJobs() {
+        assertEquals(1, simulate(2, 24, 0.4, 20, 20));
+        assertEquals(4, simulate(2, 24, 0.4, 20, 90));
     }
 
     @Test
-    void aQuotaThatDelaysThreadsLeavesNoRoomAlthoughProcessorsAreIdle() {
-        assertEquals(List.of(1), jobs(new JobLimit(1, 3), new Saturation(0.1, 2.5)));
+    void aBusyStoreGetsNoSecondJob() {
+        assertEquals(1, simulate(2, 24, 1.6, 1, 120));
     }
 
     @Test
-    void aCrowdedMachineLosesOnlyTheJobsThatWereAdded() {
-        assertEquals(List.of(2, 2, 1, 1), jobs(new JobLimit(1, 3), IDLE, CROWDED, CROWDED, CROWDED));
-        assertEquals(List.of(2, 2, 2, 2), jobs(new JobLimit(2, 2), CROWDED, CROWDED, IDLE, IDLE));
+    void memoryBoundsTheJobs() {
+        assertEquals(6, simulate(32, 8, 0.3, 1, 120));
     }
 
     @Test
-    void saturatedProcessorsCostAJobAlthoughSleepingThreadsStillWakeInTime() {
-        Saturation full = new Saturation(0.99, 0.5);
-        assertEquals(List.of(2, 2, 2, 2, 1), jobs(new JobLimit(1, 3), IDLE, full, BUSY, full, full));
+    void aSaturatedMachineLosesOnlyTheJobsThatWereAdded() {
+        assertEquals(4, simulate(2, 24, 0.4, 1, 60));
+        assertEquals(1, simulate(2, 24, 3, 1, 120));
     }
 
     @Test
-    void aSlowStartAddsNoJobButLetsOneEnd() {
-        JobLimit headroom = new JobLimit(1, 3);
-        Duration slow = Duration.ofSeconds(5);
-        assertEquals(1, headroom.learn(IDLE, slow));
-        assertEquals(2, headroom.learn(IDLE, Duration.ZERO));
-        assertEquals(2, headroom.learn(CROWDED, slow));
-        assertEquals(1, headroom.learn(CROWDED, slow));
+    void lateThreadsCostAJobAlthoughProcessorsAreIdle() {
+        assertEquals(4, simulate(2, 24, 0.4, 1, 60));
+        limit.learn(new Saturation(0.1, 12));
+        limit.learn(new Saturation(0.1, 12));
+        assertEquals(3, limit.allowed());
     }
 
     @Test
     void noJobIsAddedAgainAfterClustersHaveDisturbedEachOther() {
-        JobLimit headroom = new JobLimit(1, 3);
-        assertEquals(2, headroom.learn(IDLE, Duration.ZERO));
-        assertTrue(headroom.admits(1));
-
-        assertTrue(headroom.giveUp());
-
-        assertEquals(1, headroom.learn(IDLE, Duration.ZERO));
-        assertFalse(headroom.admits(1));
-        assertFalse(headroom.giveUp());
+        assertEquals(4, simulate(2, 24, 0.4, 1, 60));
+        assertTrue(limit.giveUp());
+        assertEquals(1, simulate(2, 24, 0.4, 1, 60));
+        assertFalse(limit.giveUp());
     }
 }

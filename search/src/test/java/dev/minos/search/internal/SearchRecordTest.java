@@ -67,6 +67,39 @@ final class SearchRecordTest {
     }
 
     @Test
+    void theRateCountsOnlyTheFaultsOfEpisodesWithAVerdict() {
+        SearchRecord search = new SearchRecord();
+        List<String> none = List.of();
+        for (String conclusion : List.of("expected", "unknown")) {
+            Entry.Time time = new Entry.Time(5, Map.of(), (search.episodes() + 1) * 60_000);
+            search.add(
+                    Entry.of(new Entry.Episode(
+                            1,
+                            "",
+                            3,
+                            none,
+                            none,
+                            conclusion,
+                            "",
+                            0,
+                            0,
+                            0,
+                            none,
+                            none,
+                            "",
+                            0,
+                            false,
+                            false,
+                            none,
+                            none,
+                            none,
+                            time)),
+                    Path.of(""));
+        }
+        assertEquals("5 faults took effect in episodes with a verdict, 2.5 a minute.", search.faultRate());
+    }
+
+    @Test
     void burstsDoNotMakeUpForEpisodesWithFaultsThatHadNoVerdict() {
         SearchRecord search = new SearchRecord();
         add(search, 9, Conclusion.EXPECTED);

@@ -5,9 +5,13 @@ import dev.minos.scenario.Load;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.system.Reply;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the threads of a run tell each other. Safe for use by many threads. */
@@ -19,6 +23,9 @@ public final class RunState {
     private final long createdNanos = System.nanoTime();
     private final Meter meter = new Meter();
     private final Shared shared;
+    private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
+    private long enteredNanos = createdNanos;
+    private volatile Predicate<Duration> isOverBudget = running -> false;
     private volatile LongSupplier clock = System::nanoTime;
     private volatile @Nullable RunningTally tally;
     private volatile boolean clientsShallStop;
@@ -158,8 +165,27 @@ public final class RunState {
         return phase;
     }
 
-    public void enter(String next) {
+    public synchronized void enter(String next) {
+        phaseMillis.merge(phase, (System.nanoTime() - enteredNanos) / 1_000_000, Long::sum);
+        enteredNanos = System.nanoTime();
         phase = next;
+    }
+
+    /** The time of each phase so far, in their order. */
+    public synchronized Map<String, Long> phaseMillis() {
+        enter(phase);
+        return new LinkedHashMap<>(phaseMillis);
+    }
+
+    /** The faults end once the time since their first step meets the condition. The run then goes on as usual. */
+    public void limitFaults(Predicate<Duration> isOver) {
+        isOverBudget = isOver;
+    }
+
+    /** Begins the time of the faults, and returns the condition that ends them. */
+    public BooleanSupplier beginFaults() {
+        long begun = System.nanoTime();
+        return () -> ending() || isOverBudget.test(Duration.ofNanos(System.nanoTime() - begun));
     }
 
     /** The cluster serves and clients start: from now on the scenario's times count. */

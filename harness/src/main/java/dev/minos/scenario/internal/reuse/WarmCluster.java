@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,8 @@ public final class WarmCluster implements AutoCloseable {
     private List<Scenario> earlier = List.of();
     private int started;
     private boolean isSuspect;
+    private Predicate<Duration> isOverBudget = running -> false;
+    private Map<String, Long> phaseMillis = Map.of();
     private volatile boolean interrupted;
     private volatile @Nullable ScenarioRun current;
 
@@ -93,11 +97,13 @@ public final class WarmCluster implements AutoCloseable {
                     episode.withSeed(seed),
                     shared.in(setup, seed),
                     new RunDirectory(Files.createDirectories(runDirectory)));
+            run.state().limitFaults(isOverBudget);
             current = run;
             if (interrupted) {
                 run.interrupt();
             }
             List<RunResult> results = run.run(beside);
+            phaseMillis = run.state().phaseMillis();
             shared.ended(results);
             return results;
         } finally {
@@ -129,6 +135,16 @@ public final class WarmCluster implements AutoCloseable {
                     new Companion(scenario.withSeed(episode.seed()), new RunDirectory(Files.createDirectories(own))));
         }
         return companions;
+    }
+
+    /** Later episodes heal their faults, and are judged, once the time since their first step meets the condition. */
+    public void limit(Predicate<Duration> isOver) {
+        isOverBudget = isOver;
+    }
+
+    /** The time of each phase of the latest episode. */
+    public Map<String, Long> phaseMillis() {
+        return phaseMillis;
     }
 
     /** The next cluster that starts can take these faults too, so that it need not be replaced for them. */

@@ -10,7 +10,6 @@ import dev.minos.fault.internal.kind.Targets;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
-import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.reach.Conditions;
 import java.time.Duration;
@@ -37,7 +36,7 @@ public final class Nemesis {
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Injector injector;
-    private final RunState state;
+    private final BooleanSupplier hasEnded;
     private final AcknowledgedWrites writes;
 
     private final Supplier<@Nullable String> leader;
@@ -52,14 +51,14 @@ public final class Nemesis {
      */
     Nemesis(
             Injector injector,
-            RunState state,
+            BooleanSupplier hasEnded,
             AcknowledgedWrites writes,
             Supplier<@Nullable String> leader,
             BooleanSupplier seen,
             Conditions conditions) {
         this.conditions = conditions;
         this.injector = injector;
-        this.state = state;
+        this.hasEnded = hasEnded;
         this.writes = writes;
 
         this.leader = leader;
@@ -81,7 +80,7 @@ public final class Nemesis {
                 repeat(scenario.schedule(), deadline, new SplittableRandom(seed));
             }
         } else {
-            runner(seed, state::ending).follow(scenario.plan(), time.equals(Timing.AS_PLANNED) ? null : time);
+            runner(seed, hasEnded).follow(scenario.plan(), time.equals(Timing.AS_PLANNED) ? null : time);
             sleepUntil(deadline);
         }
     }
@@ -94,7 +93,7 @@ public final class Nemesis {
 
     /** The schedule once, however long healing takes, then again and again until its next step does not fit into the time. */
     private void repeat(List<Step> schedule, long deadline, SplittableRandom seeds) {
-        for (boolean again = false; !state.ending(); again = true) {
+        for (boolean again = false; !hasEnded.getAsBoolean(); again = true) {
             for (List<Step> group : TriggeredSteps.groups(schedule)) {
                 Step step = group.get(group.size() - 1);
                 Plan triggered = step.on() == null ? null : TriggeredSteps.plan(group);
@@ -107,14 +106,14 @@ public final class Nemesis {
                     perform(step, seeds.nextLong());
                 } else if (again) {
                     // A trigger has had its turn, so the end of the time ends its wait without a complaint.
-                    BooleanSupplier isOver = () -> state.ending()
+                    BooleanSupplier isOver = () -> hasEnded.getAsBoolean()
                             || (System.nanoTime() > deadline && injector.open().isEmpty());
                     runner(seeds.nextLong(), isOver).follow(triggered, Timing.ENDLESS);
                 } else {
                     Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                    runner(seeds.nextLong(), state::ending).follow(triggered, TriggeredSteps.firstPass(group, left));
+                    runner(seeds.nextLong(), hasEnded).follow(triggered, TriggeredSteps.firstPass(group, left));
                 }
-                if (state.ending() || (!step.faults().isEmpty() && seen.getAsBoolean())) {
+                if (hasEnded.getAsBoolean() || (!step.faults().isEmpty() && seen.getAsBoolean())) {
                     return;
                 }
             }
@@ -123,7 +122,7 @@ public final class Nemesis {
 
     private void perform(Step step, long seed) {
         pass(step.before(), step.faults().isEmpty() ? step.until() : null);
-        if (step.faults().isEmpty() || state.ending()) {
+        if (step.faults().isEmpty() || hasEnded.getAsBoolean()) {
             return;
         }
         if (step.drawn() != null) {
@@ -134,7 +133,7 @@ public final class Nemesis {
         last.forEach(Injection::close);
         step.faults().forEach(this::prepare);
         conditions.awaitServingLeader(step, leader);
-        if (state.ending()) {
+        if (hasEnded.getAsBoolean()) {
             return;
         }
         Conditions.OfStep reach = conditions.of(step);
@@ -176,7 +175,7 @@ public final class Nemesis {
         while (until != null
                 && writes.count() < until.writes()
                 && System.nanoTime() - start < until.within().toNanos()
-                && !state.ending()) {
+                && !hasEnded.getAsBoolean()) {
             LockSupport.parkNanos(GLANCE_NANOS);
         }
     }
@@ -185,7 +184,7 @@ public final class Nemesis {
         long end = System.nanoTime() + step.hold().toNanos();
         List<Fault> faults = step.faults().stream().map(Fault::parse).toList();
         Plan plan = drawn.pattern().plan(faults, drawn.rhythm(), step.hold(), seed);
-        runner(seed, state::ending).follow(plan);
+        runner(seed, hasEnded).follow(plan);
         sleepUntil(end);
     }
 
@@ -202,7 +201,7 @@ public final class Nemesis {
 
     private @Nullable String awaitLeader() {
         long deadline = System.nanoTime() + LEADER_PATIENCE.toNanos();
-        while (!state.ending() && System.nanoTime() < deadline) {
+        while (!hasEnded.getAsBoolean() && System.nanoTime() < deadline) {
             String node = leader.get();
             if (node != null) {
                 return node;
@@ -214,7 +213,7 @@ public final class Nemesis {
 
     private void sleepUntil(long deadlineNanos) {
         for (long left = deadlineNanos - System.nanoTime();
-                left > 0 && !state.ending();
+                left > 0 && !hasEnded.getAsBoolean();
                 left = deadlineNanos - System.nanoTime()) {
             LockSupport.parkNanos(Math.min(left, GLANCE_NANOS));
         }

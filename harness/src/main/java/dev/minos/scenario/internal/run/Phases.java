@@ -50,7 +50,7 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
         String until = scenario.timing().endless() ? null : scenario.until();
         Nemesis nemesis = new Nemesis(
                 injector,
-                state,
+                state.beginFaults(),
                 writes,
                 () -> context.system().cluster().leader(),
                 () -> until != null && Judge.isStale(context.recorder().snapshot(), until),

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.reuse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Cause;
@@ -91,6 +92,18 @@ final class WarmClusterTest {
         }
     }
 
+    @Test
+    void anEpisodeBeyondItsBudgetEndsAndIsJudged() throws Exception {
+        try (WarmCluster cluster = cluster()) {
+            cluster.limit(running -> data.size() > 2);
+            RunResult result =
+                    assertTimeoutPreemptively(Duration.ofMinutes(1), () -> run(cluster, "long", "linearizable", "30m"));
+            assertFalse(fails(result), result.sentence());
+            assertTrue(
+                    cluster.phaseMillis().keySet().containsAll(List.of("starting", "running", "quiet", "final reads")));
+        }
+    }
+
     /** A loaded machine may make an episode inconclusive. */
     private static boolean fails(RunResult result) {
         return result.cause() != Cause.NONE && result.cause() != Cause.INCONCLUSIVE;
@@ -106,6 +119,10 @@ final class WarmClusterTest {
     }
 
     private RunResult run(WarmCluster cluster, String name, String expected) throws Exception {
+        return run(cluster, name, expected, "200ms");
+    }
+
+    private RunResult run(WarmCluster cluster, String name, String expected, String time) throws Exception {
         Path file = Files.writeString(root.resolve("episode.yaml"), """
                 name: %s
                 description: No faults.
@@ -115,10 +132,10 @@ final class WarmClusterTest {
                   clients:
                     - {count: 3, rate: 200, mix: {write: 1, consistent-read: 1}}
                 warm-up: 0ms
-                time: 200ms
+                time: %s
                 quiet: 0ms
                 expect: {consistent: %s}
-                """.formatted(name, expected));
+                """.formatted(name, time, expected));
         return cluster.run(ScenarioFile.read(file), root.resolve(name));
     }
 }

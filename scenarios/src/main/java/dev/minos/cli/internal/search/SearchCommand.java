@@ -1,7 +1,6 @@
 package dev.minos.cli.internal.search;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.management.OperatingSystemMXBean;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.run.ComposeOptions;
@@ -34,7 +33,6 @@ import dev.minos.testbed.internal.UpgradeOptions;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,9 +78,7 @@ public final class SearchCommand implements Callable<Integer> {
     private static final Pattern SHARD = Pattern.compile("([1-9]\\d{0,5})/([1-9]\\d{0,5})");
     private static final Duration LONGEST = Duration.ofDays(365);
     private static final int MAX_NODES = 25;
-    private static final int MAX_JOBS = 64;
-    private static final int MAX_UNASKED_JOBS = 4;
-    private static final long BYTES_OF_A_JOB = 2L << 30;
+    private static final int MAX_JOBS = 256;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -182,8 +178,8 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Clusters that run at once on this machine; allow two cores for each. Default: 1, and up"
-                    + " to 4 for a light store while processors are idle.")
+            description = "Clusters that run at once on this machine. Default: as many as its processors and its"
+                    + " memory have room for.")
     private @Nullable Integer jobs;
 
     @Option(names = "--stop-at-violation", description = "End the search with its first finding.")
@@ -244,7 +240,7 @@ public final class SearchCommand implements Callable<Integer> {
                 replays,
                 stopAtViolation,
                 leastJobs,
-                jobs == null && place.isolatesClusters() ? mostUnaskedJobs() : leastJobs);
+                jobs == null && place.isolatesClusters() ? MAX_JOBS : leastJobs);
         try {
             return search(settings, place, wish, new Entry.Start(name(), "minos " + command, drawn, shard));
         } catch (SearchedSystem.UnfitException e) {
@@ -252,13 +248,6 @@ public final class SearchCommand implements Callable<Integer> {
         } catch (Journal.Damaged e) {
             throw new UnreadableInputException(String.valueOf(e.getMessage()));
         }
-    }
-
-    /** A node that the kernel kills for lack of memory would look like a crash. */
-    private static int mostUnaskedJobs() {
-        long memory =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        return (int) Math.max(1, Math.min(MAX_UNASKED_JOBS, memory / BYTES_OF_A_JOB));
     }
 
     private int search(Search.Settings settings, Place place, Scope.Wish wish, Entry.Start start)

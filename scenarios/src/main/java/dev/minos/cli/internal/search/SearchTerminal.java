@@ -118,6 +118,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         own.reasons().stream()
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
+        line("  " + own.faultRate());
         own.crashPoints().forEach(steps -> line("  " + steps));
         own.neverRan().forEach(faults -> line("  " + faults));
         suspects.forEach(this::line);
