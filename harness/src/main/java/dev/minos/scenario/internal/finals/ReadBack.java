@@ -47,13 +47,18 @@ import org.jspecify.annotations.Nullable;
  * nodes' time is up, because a replica may lag. What is still wrong in a round that began after that time is the result.
  * Every attempt is recorded, so a later response cannot undo what an earlier one proved.
  *
- * <p>{@link #run} belongs to one thread and is called once. It asks each node on a thread of its own.
+ * <p>{@link #run} belongs to one thread and is called once. It asks each node on threads of its own.
  */
 public final class ReadBack {
     /** For each node's first reads in one mode. */
     public static final Duration READING = Duration.ofSeconds(30);
     /** For a write to reappear where reads are not meant to lag. */
     private static final Duration REAPPEARING = Duration.ofSeconds(10);
+
+    private static final int MOST_READERS = 4;
+
+    /** Fewer keys do not repay a further connection. */
+    private static final int KEYS_PER_READER = 16;
 
     private static final long SHORTEST_PAUSE_MILLIS = 25;
     private static final long LONGEST_PAUSE_MILLIS = 1000;
@@ -102,7 +107,10 @@ public final class ReadBack {
     /** By mode, the keys whose reads belong in the history. */
     private final Map<String, Set<String>> ownKeys = new HashMap<>();
 
-    private final Map<String, Session> sessions = new LinkedHashMap<>();
+    /** The number of sessions at each node. It is at most that of the clients, which the store is known to accept. */
+    private final int readers;
+
+    private final List<Session> sessions = new ArrayList<>();
     private final Map<Source, Long> leftNanos = new ConcurrentHashMap<>();
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private volatile long progressNanos;
@@ -140,8 +148,13 @@ public final class ReadBack {
             keys.add(new KeyReads(context, state, scope, key, asked));
             modes.addAll(asked);
         });
-        for (String node : context.system().members()) {
-            sessions.put(node, Session.closing(context, node, new SplittableRandom(0)));
+        List<String> nodes = context.system().members();
+        int clients = context.workload().clients() / Math.max(1, nodes.size());
+        readers = Math.max(1, Math.min(MOST_READERS, Math.min(clients, keys.size() / KEYS_PER_READER)));
+        for (String node : nodes) {
+            for (int i = 0; i < readers; i++) {
+                sessions.add(Session.closing(context, node, new SplittableRandom(0)));
+            }
             modes.forEach(mode -> sources.add(new Source(mode, node)));
         }
     }
@@ -158,7 +171,7 @@ public final class ReadBack {
             context.waited(Duration.ofNanos(System.nanoTime() - readNanos));
             return result();
         } finally {
-            sessions.values().forEach(Session::close);
+            sessions.forEach(Session::close);
         }
     }
 
@@ -167,7 +180,7 @@ public final class ReadBack {
         try {
             share(reading);
         } finally {
-            sessions.values().forEach(Session::close);
+            sessions.forEach(Session::close);
         }
     }
 
@@ -236,19 +249,20 @@ public final class ReadBack {
         // A key that always fails must not hide those behind it.
         atEveryNode(source -> some.stream()
                 .sorted(Comparator.comparing(key -> key.hasFailed(source)))
-                .collect(Collectors.toCollection(ArrayDeque::new)));
+                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new)));
     }
 
-    /** Each source is a new process of the history: it reads from the start again, and owes no other a newer value. */
+    /** Each reader of a source is a new process of the history, so it owes no other a newer value. */
     private void atEveryNode(Function<Source, Queue<KeyReads>> work) throws InterruptedException {
         List<Callable<Object>> calls = new ArrayList<>();
-        sessions.forEach((node, session) -> {
+        Map<Source, Queue<KeyReads>> queues = new ConcurrentHashMap<>();
+        sessions.forEach(session -> {
             Map<Source, ClientLog> logs = new LinkedHashMap<>();
             sources.stream()
-                    .filter(source -> source.node().equals(node))
+                    .filter(source -> source.node().equals(session.node()))
                     .forEach(source -> logs.put(source, log.newProcess()));
-            calls.add(Executors.callable(
-                    () -> logs.forEach((source, own) -> drain(work.apply(source), source, session, own))));
+            calls.add(Executors.callable(() ->
+                    logs.forEach((source, own) -> drain(queues.computeIfAbsent(source, work), source, session, own))));
         });
         ExecutorService threads = Executors.newCachedThreadPool(Threads.named("read-back"));
         try {
@@ -275,7 +289,7 @@ public final class ReadBack {
             }
             long start = System.nanoTime();
             boolean hasResponded = ask(key, source, session, own);
-            leftNanos.merge(source, start - System.nanoTime(), Long::sum);
+            leftNanos.merge(source, (start - System.nanoTime()) / readers, Long::sum);
             failures = hasResponded ? 0 : failures + 1;
             if (!hasResponded) {
                 queue.add(key);

@@ -49,6 +49,7 @@ final class ReadBackTest {
     private Scope scope = Scope.EVERY_NODE;
     private Duration settleWithin = Duration.ZERO;
     private Duration reading = ReadBack.READING;
+    private int clients = 1;
 
     @TempDir
     private Path directory = Path.of("");
@@ -108,6 +109,28 @@ final class ReadBackTest {
         });
         assertEquals(3, first.size());
         assertEquals(List.of("once-7"), lostKeys(read));
+    }
+
+    @Test
+    void asManyReadersAsClientsAskEveryNodeForEveryKeyOnce() throws Exception {
+        writeKeys(100);
+        clients = 6;
+        Phaser together = new Phaser(clients);
+        AtomicLong reads = new AtomicLong();
+        assertPassed(read(request -> {
+            if (reads.incrementAndGet() <= clients) {
+                int arrived = together.arrive();
+                assertDoesNotThrow(() -> together.awaitAdvanceInterruptibly(arrived, 10, TimeUnit.SECONDS));
+            }
+            return ok("1");
+        }));
+        assertEquals(300, reads.get());
+
+        Function<Request, Reply> lacking = request -> ok(request.key().equals("once-7") ? null : "1");
+        assertEquals(List.of("once-7"), lostKeys(read(lacking)));
+        assertEquals(
+                "once-7 is \"1\" on n1 and absent on n3",
+                read(request -> ok("1"), lacking).divergence());
     }
 
     @Test
@@ -235,7 +258,7 @@ final class ReadBackTest {
     private ReadBack.Result read(Function<Request, Reply> firstTwo, Function<Request, Reply> third) throws Exception {
         Map<OperationKind, Integer> mix = modes.stream()
                 .collect(Collectors.toMap(mode -> new OperationKind(OperationKind.Verb.READ, mode), mode -> 1));
-        Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, mix)));
+        Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(clients, 0, mix)));
         try (Recorder recorder =
                 Recorder.create(directory.resolve(clock.incrementAndGet() + ".jsonl"), clock::incrementAndGet)) {
             ClientContext context = new RunContext(
