@@ -33,7 +33,7 @@ public final class ProcessLog {
     private volatile @Nullable String cutOffBy;
 
     private @Nullable NodeProcess foreign;
-    private @Nullable Life current;
+    private volatile @Nullable Life current;
     private long logBytes;
     private volatile long startedNanos = System.nanoTime();
     private volatile BooleanSupplier isJoining = () -> false;
@@ -61,6 +61,12 @@ public final class ProcessLog {
     /** Whether the starts and exits of the node are recorded here. */
     public synchronized boolean hasProcesses() {
         return current != null;
+    }
+
+    /** Whether the latest process has exited. This takes no lock. */
+    boolean isDown() {
+        Life latest = current;
+        return latest != null && latest.exit != null;
     }
 
     /** One process. A new instance stands for a node that has not started yet. */

@@ -227,6 +227,12 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
+    /** Whether the node is known to have no process. This never blocks. */
+    public boolean isDown(String node) {
+        ProcessLog log = logs.get(node);
+        return log != null && log.isDown();
+    }
+
     /** Waits for the nodes that have exited, which the next fault would otherwise take for running. */
     public void catchUp() {
         bringBack(() -> true);

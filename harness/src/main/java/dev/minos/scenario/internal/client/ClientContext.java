@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ public abstract class ClientContext implements WorkloadRun {
 
     /** Each final check may wait so long, so that a cluster which recovered just in time can pass it. */
     private static final Duration LEAST_PATIENCE = Duration.ofSeconds(5);
+
+    /** After this time without a write or a change of faults, backing off adds at most 5% to the measured outage. */
+    private static final Duration LONG_OUTAGE = Duration.ofSeconds(3);
 
     private final Workload workload;
     private final SystemUnderTest system;
@@ -56,6 +60,10 @@ public abstract class ClientContext implements WorkloadRun {
     private final Map<String, Set<String>> earlyRefusals = new ConcurrentHashMap<>();
 
     private volatile long disturbedNanos = -1;
+    private volatile long wroteNanos;
+
+    /** Null unless the run is an episode. */
+    private volatile @Nullable Predicate<String> isDown;
 
     /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
     protected ClientContext(
@@ -125,6 +133,25 @@ public abstract class ClientContext implements WorkloadRun {
         return modes.isEmpty() ? List.of(workload.strongestMode()) : modes;
     }
 
+    /**
+     * Makes the clients back off during outages, and reread write-once keys between faults. Other runs keep
+     * to the traffic of their scenario, on which their availability figures rest.
+     */
+    public void runAsEpisode(Predicate<String> isNodeDown) {
+        isDown = isNodeDown;
+    }
+
+    public boolean isEpisode() {
+        return isDown != null;
+    }
+
+    boolean backsOffFrom(String node) {
+        Predicate<String> known = isDown;
+        boolean isLongOutage =
+                disturbedNanos >= 0 && otherReads.now() - Math.max(wroteNanos, disturbedNanos) > LONG_OUTAGE.toNanos();
+        return known != null && (isLongOutage || known.test(node));
+    }
+
     /** What the nodes do until this is called shows how the healthy cluster behaves. */
     public void disturb() {
         disturbedNanos = otherReads.now();
@@ -143,8 +170,11 @@ public abstract class ClientContext implements WorkloadRun {
                 refusals.add(LeaderOnlyReads.kindOf(reply.error()));
             }
         }
-        if (disturbedNanos < 0 && reply.outcome() == Outcome.OK && request.changes()) {
-            earlyWriters.add(node);
+        if (reply.outcome() == Outcome.OK && request.changes()) {
+            wroteNanos = otherReads.now();
+            if (disturbedNanos < 0) {
+                earlyWriters.add(node);
+            }
         }
     }
 

@@ -81,8 +81,10 @@ public final class Clients implements AutoCloseable {
             ClientGroup group = session.group();
             Pace pace = context.state().pace();
             new RateLimiter(context.state(), () -> pace.intervalNanos(group.rate(), session.random()))
-                    .keep(() -> Objects.requireNonNull(
-                            client.perform(group.draw(session.random())), "perform() returned null"));
+                    .keep(
+                            () -> Objects.requireNonNull(
+                                    client.perform(group.draw(session.random())), "perform() returned null"),
+                            () -> context.backsOffFrom(session.node()));
         } catch (Exception | Error e) {
             fail("client " + session.number(), e);
         }

@@ -140,6 +140,9 @@ final class WorkloadExecution implements AutoCloseable {
                 writeOnceInterval(),
                 new OtherReads(otherReads, run.clock()));
         faults.onEntry(entry -> context().disturb());
+        if (scenario.generated()) {
+            context.runAsEpisode(supervisor::isDown);
+        }
         writers = new WriteModeClients(run, context);
         SplittableRandom random = new SplittableRandom(run.setup().seed());
         SplittableRandom unused = random.split(); // The first split seeds the faults.

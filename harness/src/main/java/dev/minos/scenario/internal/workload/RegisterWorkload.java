@@ -10,6 +10,7 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.state.OpaqueState;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
@@ -49,7 +50,9 @@ public final class RegisterWorkload implements WorkloadProvider {
         RegisterKeys keys = new RegisterKeys(run.workload().keys(), writesPerKey);
         String contested = "k" + run.workload().keys();
         AtomicReference<String> latest = new AtomicReference<>("");
-        return session -> client(run, session, keys, new RacingClient(session, contested, latest));
+        KeysAtRisk atRisk = new KeysAtRisk(
+                run instanceof ClientContext context && context.isEpisode() ? context::disturbedNanos : () -> -1);
+        return session -> client(run, session, keys, atRisk, new RacingClient(session, contested, latest));
     }
 
     private static WorkloadState state(History history, Workload workload) {
@@ -65,7 +68,7 @@ public final class RegisterWorkload implements WorkloadProvider {
 
     /** Sends each request once, to its own node. */
     private static WorkloadClients.Client client(
-            WorkloadRun run, ClientSession session, RegisterKeys keys, RacingClient racer) {
+            WorkloadRun run, ClientSession session, RegisterKeys keys, KeysAtRisk atRisk, RacingClient racer) {
         Generator generator = new Generator(session.number());
         WriteOnceKeys writeOnce = new WriteOnceKeys(
                 run.checksForLostWrites() ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER,
@@ -77,12 +80,16 @@ public final class RegisterWorkload implements WorkloadProvider {
             }
             int slot = session.random().nextInt(run.workload().keys());
             String key = operation.mode() == null ? keys.toWrite(slot) : keys.toRead(slot, session.random());
-            Request request = writeOnce.divert(generator.next(operation, key));
+            Request request =
+                    atRisk.divert(writeOnce.divert(generator.next(operation, key)), session.node(), session.random());
             Reply reply = session.execute(request);
             if (reply.outcome() == Outcome.OK
                     && request.changes()
                     && request.key().equals(key)) {
                 keys.written(slot);
+            }
+            if (reply.outcome() == Outcome.OK) {
+                atRisk.succeeded(request, session.node());
             }
             generator.learn(request, reply);
             return reply;
