@@ -137,10 +137,13 @@ public final class ProcessGuard implements AutoCloseable {
         // Once the guard has ended, the testbed may end at any moment, and nobody would be left to end what it had
         // begun
         // to start. But a start may hang, on a disk that ends, too.
-        Waiting.until(() -> starting.get() == 0, START_PATIENCE);
+        boolean isOrderly = Waiting.until(() -> starting.get() == 0, START_PATIENCE);
         synchronized (this) {
             last = shell;
             try {
+                if (isOrderly) {
+                    write("q");
+                }
                 pipe.close();
             } catch (IOException alreadyGone) {
                 killRegistered();

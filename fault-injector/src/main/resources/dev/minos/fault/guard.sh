@@ -1,11 +1,12 @@
 # Outlives the testbed's JVM by a second or two and takes its processes with it. See ProcessGuard.
 # Standard input is a pipe from the JVM: "+ pid starttime" registers a process, "- pid" releases it,
-# "d path" is an empty directory to be removed at the end.
+# "d path" is an empty directory to be removed at the end, and "q" says that the JVM is starting no process any more.
 # The arguments are the mark that the processes carry in their environment, and the session of the JVM.
 trap '' HUP INT QUIT TERM
 mark=$1
 session=$2
 registered=' '
+pause=0.1
 directories=
 
 started() { # the 22nd field of /proc/pid/stat; the name before it may hold blanks
@@ -17,6 +18,7 @@ started() { # the 22nd field of /proc/pid/stat; the name before it may hold blan
 while read -r verb pid start; do
     case $verb in
         +) registered="$registered$pid:$start " ;;
+        q) pause=0.01 ;;
         d) directories="$directories $pid" ;;
         -) registered=$(printf '%s' "$registered" | sed "s/ $pid:[0-9]* / /") ;;
     esac
@@ -58,7 +60,7 @@ while [ $quiet -lt 3 ] && [ $rounds -lt 40 ]; do
     kill_marked
     if [ -n "$found" ] || being_born; then quiet=0; else quiet=$((quiet + 1)); fi
     rounds=$((rounds + 1))
-    sleep 0.1 2>/dev/null || sleep 1
+    if [ $quiet -gt 0 ]; then sleep $pause; else sleep 0.1; fi 2>/dev/null || sleep 1
 done
 
 for directory in $directories; do

@@ -6,6 +6,7 @@ import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.support.InParallel;
 import dev.minos.system.internal.host.NodeHosts;
 import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.spi.Lifecycle;
@@ -312,9 +313,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
                 return;
             }
             ground.fetchLogs(directory);
-            for (NodeProcess process : processes.values()) {
-                process.kill();
-            }
+            InParallel.forEach(processes.values(), NodeProcess::kill);
         }
     }
 }
