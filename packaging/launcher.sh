@@ -254,7 +254,7 @@ launch() {
     options+=(-XX:CompileCommand=quiet '-XX:CompileCommand=MaxNodeLimit,*::*,0' '-XX:CompileCommand=MaxNodeLimit,dev.minos.*::*,80000')
   fi
   # On few cores even the counters that it needs cost too much, and the histories are short enough to check without it.
-  if [[ ${1:-} =~ ^(run|replay|shrink)$ ]] && (($(nproc 2>/dev/null || echo 4) < 4)); then
+  if [[ ${1:-} =~ ^(run|replay|shrink|search)$ ]] && (($(nproc 2>/dev/null || echo 4) < 4)); then
     options+=(-XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=2)
   fi
   if [[ ${1:-} == bench ]]; then properties+=("-Dminos.installation=${home:?}"); fi

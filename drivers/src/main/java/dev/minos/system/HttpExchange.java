@@ -113,9 +113,9 @@ public final class HttpExchange implements AutoCloseable {
         HttpCoreContext context = HttpCoreContext.create();
         try (ClassicHttpResponse response = execute(request, open, context)) {
             HttpEntity entity = response.getEntity();
-            String body = entity == null ? "" : EntityUtils.toString(entity, StandardCharsets.UTF_8);
+            String body = entity == null ? "" : text(entity);
             reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context);
-            return new Answer(response.getCode(), body == null ? "" : body, headers(response));
+            return new Answer(response.getCode(), body, headers(response));
         } catch (HttpException e) {
             throw malformed(e);
         } finally {
@@ -170,6 +170,13 @@ public final class HttpExchange implements AutoCloseable {
             request.setHeader("Content-Length", Long.toString(sent.getContentLength()));
         }
         return executor.execute(request, open, context);
+    }
+
+    /** Decoding all bytes at once is cheaper than the library's reader, which only a stated charset needs. */
+    private static String text(HttpEntity entity) throws IOException, HttpException {
+        return String.valueOf(entity.getContentType()).contains(";")
+                ? EntityUtils.toString(entity, StandardCharsets.UTF_8)
+                : new String(EntityUtils.toByteArray(entity), StandardCharsets.UTF_8);
     }
 
     private static IOException malformed(HttpException e) {

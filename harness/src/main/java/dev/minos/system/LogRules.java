@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots what a line contains when the node takes, sends or receives a snapshot
  */
 public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Pattern> snapshots) {
-    /** What runtimes print when a program breaks down: JVM, Go, C. */
+    /** What runtimes print when a program breaks down: JVM, Go, C. A pattern that starts with plain text is faster. */
     private static final List<String> GENERAL = List.of(
             "^Exception in thread ",
-            "\\bjava\\.lang\\.(OutOfMemoryError|StackOverflowError|AssertionError|NoClassDefFoundError|VirtualMachineError)",
+            "java\\.lang\\.(?<=\\bjava.lang.)(OutOfMemoryError|StackOverflowError|AssertionError|NoClassDefFoundError|VirtualMachineError)",
             "A fatal error has been detected by the Java Runtime Environment",
             "Terminating with exit status ",
             "^panic: ",
             "^fatal error: ",
-            "\\bSIG(SEGV|BUS|ABRT|ILL)\\b",
-            "\\bout of memory\\b");
+            "SIG(?<=\\bSIG)(SEGV|BUS|ABRT|ILL)\\b",
+            "out of memory(?<=\\bout of memory)\\b");
 
     /**
      * A harmless line that looks like a crash.

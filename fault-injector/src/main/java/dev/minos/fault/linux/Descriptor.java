@@ -1,6 +1,7 @@
 package dev.minos.fault.linux;
 
 import com.sun.jna.LastErrorException;
+import com.sun.jna.Native;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,17 +48,17 @@ public final class Descriptor implements AutoCloseable {
     /** Reads once into the direct buffer's remaining room; 0 when there is nothing now. */
     public int read(ByteBuffer buffer) throws IOException {
         while (true) {
-            try {
-                int count = (int) Libc.read(number, buffer.slice(), buffer.remaining());
+            int count = (int) Libc.Unchecked.read(number, buffer.slice(), buffer.remaining());
+            if (count >= 0) {
                 buffer.position(buffer.position() + count);
                 return count;
-            } catch (LastErrorException e) {
-                if (e.getErrorCode() == Libc.EAGAIN) {
-                    return 0;
-                }
-                if (e.getErrorCode() != Libc.EINTR) {
-                    throw failed("read", e);
-                }
+            }
+            int errno = Native.getLastError();
+            if (errno == Libc.EAGAIN) {
+                return 0;
+            }
+            if (errno != Libc.EINTR) {
+                throw failed("read", new LastErrorException(errno));
             }
         }
     }

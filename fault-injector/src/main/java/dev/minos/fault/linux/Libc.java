@@ -36,6 +36,18 @@ final class Libc {
 
     private Libc() {}
 
+    /** This call finds nothing after each burst of packets, and an exception would cost more than the packet. */
+    static final class Unchecked {
+        static {
+            Native.register(Unchecked.class, "c");
+        }
+
+        private Unchecked() {}
+
+        /** Returns -1 on a failure, whose errno is {@link Native#getLastError}. */
+        static native long read(int descriptor, ByteBuffer buffer, long count);
+    }
+
     static native int open(String path, int flags) throws LastErrorException;
 
     static native int close(int descriptor) throws LastErrorException;

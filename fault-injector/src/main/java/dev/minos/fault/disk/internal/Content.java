@@ -29,6 +29,7 @@ public final class Content implements AutoCloseable {
     static final int PAGE_BYTES = 4096;
     private static final int SECTOR_BYTES = 512;
     private static final int RUN_PAGES = 64;
+    private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     private final Path file;
     private final FileChannel durable;
@@ -103,7 +104,7 @@ public final class Content implements AutoCloseable {
         }
         into.limit(limit);
         while (into.position() < end) {
-            into.put((byte) 0);
+            into.put(ZEROS, 0, Math.min(PAGE_BYTES, end - into.position()));
         }
     }
 
@@ -128,12 +129,12 @@ public final class Content implements AutoCloseable {
 
     /** Overwrites a range with zeros, up to the end of the file. It syncs beyond so many volatile pages. */
     void zero(long offset, long end, int mostPages) throws IOException {
-        byte[] zeros = new byte[PAGE_BYTES];
+
         for (long at = offset; at < Math.min(end, size); at += PAGE_BYTES - at % PAGE_BYTES) {
             long page = at / PAGE_BYTES;
-            if (pages.containsKey(page) || (at < Math.min(durableSize, cut) && !Arrays.equals(basePage(page), zeros))) {
+            if (pages.containsKey(page) || (at < Math.min(durableSize, cut) && !Arrays.equals(basePage(page), ZEROS))) {
                 int length = (int) Math.min(PAGE_BYTES - at % PAGE_BYTES, Math.min(end, size) - at);
-                write(at, ByteBuffer.wrap(zeros, 0, length));
+                write(at, ByteBuffer.wrap(ZEROS, 0, length));
             }
             if (pages.size() > mostPages) {
                 sync();

@@ -3,6 +3,7 @@ package dev.minos.fault.disk.internal;
 import dev.minos.fault.internal.support.FileStep;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +50,21 @@ public final class Inode {
 
     String name = "";
 
+    private Map.Entry<String, String> lastPath = Map.entry("", FileStep.masked(""));
+
     public Inode(long number, int mode, @Nullable Content content, @Nullable String target) {
         this.number = number;
         this.mode = mode;
         this.content = content;
         this.target = target;
+    }
+
+    /** Masks a path. A file is written under the same one thousands of times, so the latest is kept. */
+    String masked(String path) {
+        if (!path.equals(lastPath.getKey())) {
+            lastPath = Map.entry(path, FileStep.masked(path));
+        }
+        return lastPath.getValue();
     }
 
     void modified() {

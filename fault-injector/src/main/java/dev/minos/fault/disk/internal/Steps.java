@@ -51,7 +51,7 @@ public final class Steps implements DiskSteps {
 
     /** Announces a step in a file or directory. */
     FileStep begin(String operation, String path, Inode inode) {
-        FileStep step = new FileStep(operation, FileStep.masked(path), inode.lastStep);
+        FileStep step = new FileStep(operation, inode.masked(path), inode.lastStep);
         inode.lastStep = operation + " " + step.path();
         hold(
                 step,

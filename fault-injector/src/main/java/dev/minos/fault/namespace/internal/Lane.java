@@ -26,6 +26,7 @@ final class Lane {
 
     private final SplittableRandom random;
     private Treatment treatment = Treatment.NONE;
+    private boolean isUntreated = true;
     private long lastNanos = Long.MIN_VALUE;
     private long freeNanos = Long.MIN_VALUE;
 
@@ -50,6 +51,7 @@ final class Lane {
             freeNanos = Long.MIN_VALUE;
         }
         treatment = now;
+        isUntreated = now.equals(Treatment.NONE);
     }
 
     boolean isCut() {
@@ -58,7 +60,7 @@ final class Lane {
 
     void pass(Packet packet, long nowNanos, Outlet outlet) throws IOException {
         packets++;
-        if (treatment.equals(Treatment.NONE)) {
+        if (isUntreated) {
             outlet.deliver(inOrder(nowNanos));
         } else if (treatment.cut() || (treatment.stalled() && !packet.carriesNoData())) {
             cut++;

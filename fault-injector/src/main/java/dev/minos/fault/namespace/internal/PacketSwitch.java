@@ -34,7 +34,7 @@ final class PacketSwitch implements AutoCloseable {
         }
     }
 
-    private static final Duration IDLE = Duration.ofMillis(100);
+    private static final Duration IDLE = Duration.ofMillis(50);
     private static final Duration CLOSING = Duration.ofSeconds(5);
     private static final int NO_PORT = -1;
     private static final int BURST = 32;
@@ -128,8 +128,13 @@ final class PacketSwitch implements AutoCloseable {
         try {
             while (open) {
                 poll.await(untilNext());
+                if (!waiting.isEmpty()) {
+                    locked(System.nanoTime(), NO_PORT, packet);
+                }
                 for (int i = 0; i < ports.size(); i++) {
-                    locked(System.nanoTime(), poll.isReady(i) ? i : NO_PORT, packet);
+                    if (poll.isReady(i)) {
+                        locked(System.nanoTime(), i, packet);
+                    }
                 }
             }
         } catch (IOException | RuntimeException e) {

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The numbers and lists of a {@link Transaction} as the text that a store holds. */
 public final class StoredNumbers {
+    private static final int LONGEST = Long.toString(Long.MIN_VALUE).length();
+
     private StoredNumbers() {}
 
     /** What an append adds to the text: the number and a space. */
@@ -33,6 +35,9 @@ public final class StoredNumbers {
 
     /** A {@code Long}; or the text itself if no transaction would write it so, such as {@code 007}, for the checker to report. */
     public static Object number(String text) {
+        if (text.length() > LONGEST) {
+            return text;
+        }
         try {
             Long number = Long.valueOf(text);
             return number.toString().equals(text) ? number : text;

@@ -1,6 +1,7 @@
 package dev.minos.system.internal.spi;
 
 import dev.minos.yaml.YamlMap;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -27,10 +28,14 @@ public record ValueSize(int least, int most) {
     public static final int LARGEST = 8 << 20;
 
     private static final int SHOWN = 20;
-    private static final String ALPHABET = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXY";
+    /** Every byte is an index into these letters and digits. */
+    private static final byte[] ALPHABET = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXY"
+            .repeat(5)
+            .getBytes(StandardCharsets.ISO_8859_1);
+
     private static final Pattern SIZE = Pattern.compile("(\\d{1,10}) ?(B|KiB|MiB|GiB|)");
     private static final Pattern DAMAGE = Pattern.compile(DAMAGED + ".*? bytes");
-    private static final Pattern PADDED = Pattern.compile("Z(\\d{1,7})Z(.*)Z", Pattern.DOTALL);
+    private static final Pattern HEAD = Pattern.compile("Z(\\d{1,7})Z");
 
     /** Reads a size or a range; {@link #NONE} if the key is absent. */
     public static ValueSize read(YamlMap yaml) {
@@ -69,12 +74,15 @@ public record ValueSize(int least, int most) {
     }
 
     private static String filled(String value, int size) {
-        StringBuilder text = new StringBuilder(size).append("Z" + size + "Z" + value + "Z");
-        SplittableRandom random = new SplittableRandom(text.toString().hashCode());
-        while (text.length() < size) {
-            text.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
+        String head = "Z" + size + "Z" + value + "Z";
+        SplittableRandom random = new SplittableRandom(head.hashCode());
+        byte[] padding = new byte[Math.max(0, size - head.length())];
+        long bits = 0;
+        for (int i = 0; i < padding.length; i++) {
+            bits = (i & 7) == 0 ? random.nextLong() : bits >>> Byte.SIZE;
+            padding[i] = ALPHABET[(int) bits & 0xff];
         }
-        return text.toString();
+        return head.concat(new String(padding, StandardCharsets.ISO_8859_1));
     }
 
     /** The value without its padding; if it is damaged, a description, which checkers report as never written. */
@@ -82,11 +90,12 @@ public record ValueSize(int least, int most) {
         if (!pads()) {
             return stored;
         }
-        Matcher parts = PADDED.matcher(stored);
-        if (!parts.lookingAt()) {
+        Matcher parts = HEAD.matcher(stored);
+        int end = stored.lastIndexOf('Z');
+        if (!parts.lookingAt() || end < parts.end()) {
             return stored.length() <= SHOWN ? stored : damaged(stored, stored.length() + " unknown bytes");
         }
-        String value = parts.group(2);
+        String value = stored.substring(parts.end(), end);
         String whole = filled(value, Integer.parseInt(parts.group(1)));
         if (whole.equals(stored)) {
             return value;

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,7 +54,18 @@ public record Template(String text) {
 
     /** The text with every name replaced; an {@link IllegalArgumentException} names one that has no value. */
     public String fill(Map<String, String> values) {
-        return PLACE.matcher(text).replaceAll(matcher -> {
+        int brace = text.indexOf('{');
+        if (brace < 0) {
+            return text;
+        }
+        // Matcher.replaceAll would inspect every character of a large value three times.
+        StringJoiner filled = new StringJoiner("");
+        Matcher matcher = PLACE.matcher(text);
+        int copied = 0;
+        for (; brace >= 0; brace = text.indexOf('{', brace + 1)) {
+            if (!matcher.region(brace, text.length()).lookingAt()) {
+                continue;
+            }
             String value = values.get(matcher.group(1));
             if (value == null) {
                 throw new IllegalArgumentException("'" + matcher.group() + "' has no value here");
@@ -63,8 +75,10 @@ public record Template(String text) {
             if (inForm == null) {
                 throw new IllegalArgumentException("unknown format '" + form + "'");
             }
-            return Matcher.quoteReplacement(inForm.apply(value));
-        });
+            filled.add(text.substring(copied, brace)).add(inForm.apply(value));
+            copied = matcher.end();
+        }
+        return filled.add(text.substring(copied)).toString();
     }
 
     /** Makes an argument that is just {@code {name}} stand for all of these, in a command filled with the values. */

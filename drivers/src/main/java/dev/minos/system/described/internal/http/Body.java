@@ -8,10 +8,13 @@ import dev.minos.system.HttpExchange;
 import dev.minos.system.described.internal.driver.Template;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The JSON of an answer, looked at by places; nothing is anywhere in a body that is no JSON. */
 record Body(JsonNode json, Map<String, String> values) {
     static final ObjectMapper JSON = new ObjectMapper();
+    static final Predicate<String> IS_VERSION = Pattern.compile("\\d{1,18}").asMatchPredicate();
 
     Body {
         values = Map.copyOf(values);
@@ -34,6 +37,11 @@ record Body(JsonNode json, Map<String, String> values) {
             return Optional.empty();
         }
         return Optional.of(found.isValueNode() ? found.asText() : found.toString());
+    }
+
+    boolean has(String place) {
+        JsonNode found = node(place);
+        return !found.isMissingNode() && !found.isNull();
     }
 
     JsonNode node(String place) {

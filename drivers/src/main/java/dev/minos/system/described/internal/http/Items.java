@@ -65,7 +65,7 @@ public record Items(
         return version == null
                 ? -1
                 : item.at(version)
-                        .filter(digits -> digits.matches("\\d{1,18}"))
+                        .filter(Body.IS_VERSION)
                         .map(Long::valueOf)
                         .orElseThrow(() -> new IllegalArgumentException("no version at " + version));
     }

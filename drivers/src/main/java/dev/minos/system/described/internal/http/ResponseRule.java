@@ -75,8 +75,8 @@ public record ResponseRule(
 
     boolean fits(HttpExchange.Answer answer, Body body) {
         return (statuses.isEmpty() || statuses.stream().anyMatch(status -> isStatus(status, answer.status())))
-                && has.stream().allMatch(place -> body.at(place).isPresent())
-                && lacks.stream().noneMatch(place -> body.at(place).isPresent())
+                && has.stream().allMatch(body::has)
+                && lacks.stream().noneMatch(body::has)
                 && body.meets(where)
                 && (is == null || answer.body().equals(is))
                 && (contains == null || answer.body().contains(contains));
@@ -193,7 +193,7 @@ public record ResponseRule(
     private long version(HttpExchange.Answer answer, Body body) {
         String written = versionText(answer, body);
         String digits = written == null ? "" : written.replace("\"", "");
-        return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : -1;
+        return Body.IS_VERSION.test(digits) ? Long.parseLong(digits) : -1;
     }
 
     private static boolean isStatus(String wanted, int status) {

@@ -3,9 +3,11 @@ package dev.minos.system.described.internal.jdbc;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.yaml.YamlMap;
+import java.net.ConnectException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +33,12 @@ final class Database {
                     + "|^jdbc:mysql\\+srv:|(^|[?&])load-balance=(?!false(&|$))"
                     + "|^jdbc:\\w+://[^/?;]*,|\\b(autoReconnect|transactionReplay)(=(true|1|yes))?(&|$)|failoverPartner=");
 
+    /** A refused connection costs a JDBC driver about a millisecond, so the clients of a node share one for this long. */
+    private static final long REFUSAL_NANOS = Duration.ofMillis(20).toNanos();
+
+    private record Refused(SQLException error, long nanos) {}
+
+    private final Map<Map<String, String>, Refused> refusals = new ConcurrentHashMap<>();
     private final String location;
     private final Template url;
     private final Map<String, Template> properties;
@@ -97,6 +106,21 @@ final class Database {
     }
 
     Connection connect(Map<String, String> node) throws SQLException {
+        Refused last = refusals.get(node);
+        if (last != null && System.nanoTime() - last.nanos < REFUSAL_NANOS) {
+            throw last.error;
+        }
+        try {
+            return open(node);
+        } catch (SQLException e) {
+            if (e.getCause() instanceof ConnectException) {
+                refusals.put(node, new Refused(e, System.nanoTime()));
+            }
+            throw e;
+        }
+    }
+
+    private Connection open(Map<String, String> node) throws SQLException {
         String filled = url(node);
         Properties all = new Properties();
         properties.forEach((name, value) -> all.setProperty(name, value.fill(node)));

@@ -11,6 +11,7 @@ import dev.minos.system.internal.message.ErrorCode;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.preflight.Exchange.Response;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Passes each request to a client program, in a new session after a crash or a timeout. Belongs to one thread. */
@@ -58,13 +59,13 @@ final class ProcessClient implements DriverClient {
                     rule == null ? null : new Exchange.Rule(driver.location(), rule, meaning(request, reading.reply()));
             // The preflight then skips what a program for transactions alone leaves out.
             Reply reply = ErrorCode.NOT_SUPPORTED.isIn(response) ? Reply.unsupported(request) : reading.reply();
-            return attempt(request, body.toString(), Response.of(response.toString()), shown, reply);
+            return attempt(request, body, () -> Response.of(response.toString()), shown, reply);
         } catch (ProgramException e) {
             if (e.kind() == ProgramException.Kind.EXITED || e.kind() == ProgramException.Kind.BROKEN) {
                 count(request, e.summary());
             }
             Reply reply = e.wasSent() ? ErrorCode.indeterminate(request, e.reason()) : Reply.fail(e.reason(), null);
-            return attempt(request, body.toString(), Response.none(e.summary()), null, reply);
+            return attempt(request, body, () -> Response.none(e.summary()), null, reply);
         }
     }
 
@@ -85,8 +86,10 @@ final class ProcessClient implements DriverClient {
     }
 
     private Completion attempt(
-            Request request, String sent, Response response, Exchange.@Nullable Rule rule, Reply reply) {
-        return Completion.of(new Exchange(request, node, driver.location(), sent, response, rule, reply));
+            Request request, ObjectNode sent, Supplier<Response> response, Exchange.@Nullable Rule rule, Reply reply) {
+        return new Completion(
+                reply,
+                () -> new Exchange(request, node, driver.location(), sent.toString(), response.get(), rule, reply));
     }
 
     /** In the words of the HTTP driver's {@code means}, which the preflight knows. */
