@@ -16,10 +16,10 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
-import dev.minos.scenario.internal.generate.Flow;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.WarmCluster;
@@ -28,7 +28,6 @@ import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -97,24 +96,29 @@ final class CoverageProperties {
 
     private static List<Ran> search(SimulatedStore store, Episodes episodes, Predicate<List<Ran>> isOver)
             throws IOException {
-        ClusterUse use = new ClusterUse(true);
+        ClusterUse use = new ClusterUse();
         episodes.started(use, new UnbreakableCluster(List.of("n1"), "it is simulated"), store.start());
         Path directory = Files.createTempDirectory("minos-coverage");
         List<Ran> all = new ArrayList<>();
         try {
             while (!isOver.test(all)) {
                 PlannedEpisode next = episodes.next(all.size() + 1L, use);
-                boolean hasDisks =
-                        Objects.requireNonNull(use.settings()).needs().contains(Need.DISK);
+                boolean hasDisks = Objects.requireNonNull(use.settings).needs().contains(Need.DISK);
                 List<RunResult> results = new ArrayList<>();
                 for (Scenario part : next.parts()) {
-                    results.add(store.run(part, hasDisks, use.isFresh(), directory));
+                    results.add(store.run(part, hasDisks, use.episodes == 0, directory));
                 }
                 RunResult result = results.get(0);
                 RunEvents events = RunEvents.read(directory);
-                String gap = episodes.ended(use, next, result, events);
+                String gap = episodes.ended(use, next, result, events, 1_000);
                 episodes.recorded(EpisodeResult.of(next, results, any -> true)
-                        .entry(Duration.ZERO, events, CrashRecord.read(directory), gap, ""));
+                        .entry(
+                                episodes.profile(),
+                                events,
+                                CrashRecord.read(directory),
+                                gap,
+                                "",
+                                new Entry.Time(0, Map.of(), 0)));
                 all.add(new Ran(next, result.took().toMillis()));
             }
         } finally {
@@ -148,6 +152,19 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
+    void randomFaultsFollowOneProbeOnTheFirstClusterAndNoBudgetCutsAUsualEpisode(@ForAll long seed) throws IOException {
+        for (SimulatedStore store : SimulatedStore.values()) {
+            List<Ran> all = search(store, seed, ran -> ran.size() == 20);
+            PlannedEpisode random =
+                    all.get(all.get(0).episode().isProbe() ? 1 : 0).episode();
+            assertTrue(random.fitted().breaks() && !random.isProbe(), store.name());
+            assertEquals(all.get(0).episode().expected(), random.expected());
+            assertEquals(Map.of(), random.fitted().nodeOptions());
+            all.forEach(ran -> assertTrue(ran.millis() < ran.episode().budget().toMillis(), ran::toString));
+        }
+    }
+
+    @Property(tries = 2)
     void aLightStoreGetsEveryPairInTenMinutes(@ForAll long seed) throws IOException {
         for (SimulatedStore store : Stream.of(SimulatedStore.values())
                 .filter(SimulatedStore::isLight)
@@ -175,7 +192,7 @@ final class CoverageProperties {
                     store == SimulatedStore.SHARDS ? single == 0 : single > 0 && single < 0.2, store + ": " + single);
             assertEquals(
                     store != SimulatedStore.SHARDS && store != SimulatedStore.PRIMARY,
-                    all.stream().anyMatch(ran -> ran.episode().kind() == PlannedEpisode.Kind.MEASURING),
+                    all.stream().anyMatch(ran -> ran.episode().isProbe()),
                     store.name());
         }
     }
@@ -211,7 +228,7 @@ final class CoverageProperties {
                     .mapToLong(group -> group.clients() * (group.rate() - 1L))
                     .sum();
             assertTrue(
-                    rate <= store.start().bearableRate()
+                    rate <= 200L * Runtime.getRuntime().availableProcessors()
                             || ran.episode().drawn().draft().needsFullRate(),
                     "rate " + rate);
             Plan plan = ran.episode().fitted().plan();
@@ -259,7 +276,7 @@ final class CoverageProperties {
         for (SimulatedStore store : List.of(SimulatedStore.SHARDS, SimulatedStore.PRIMARY)) {
             double dense = millis(
                     minutes(10, store, seed),
-                    ran -> ran.episode().drawn().draft().flow() == Flow.DENSE
+                    ran -> ran.episode().drawn().draft().traffic() == TrafficProfile.DENSE
                             && TRANSACTIONS.contains(ran.episode().drawn().workload()));
             assertTrue(dense > 60_000 && dense < 240_000, store + ": " + dense);
         }
@@ -301,7 +318,7 @@ final class CoverageProperties {
                     .filter(one -> one.fitted().faults().stream().anyMatch(PowerFault.class::isInstance) == losesPower)
                     .findFirst()
                     .orElseThrow();
-            episodes.failed(new ClusterUse(false), failed, false);
+            episodes.failed(new ClusterUse(), failed, false);
             search(store, episodes, all -> all.size() == 5).stream()
                     .flatMap(ran -> ran.scenarios().stream())
                     .forEach(part -> assertEquals(losesPower, part.timing().writeback()));

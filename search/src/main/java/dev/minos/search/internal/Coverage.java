@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Which workloads have met which families of faults, in episodes with a verdict. Belongs to one thread. */
+/** Which workloads have met which families of faults, in episodes with a verdict. It belongs to one thread. */
 public final class Coverage {
-    /** Those that find the most bugs. */
+    /** Returns those that find the most bugs. */
     private static final List<String> MAIN = List.of("kill", "power", "partition", Pairs.CRASH_POINT);
 
     private static final int MOST_NAMED = 3;
@@ -55,7 +56,7 @@ public final class Coverage {
         return Pairs.families(episode.situations().stream(), !episode.struck().isEmpty());
     }
 
-    /** Those that could be tried, the main ones first. */
+    /** Returns those that could be tried, the main ones first. */
     List<String> families() {
         return scopes.stream()
                 .flatMap(scope -> Pairs.families(scope.faults().stream(), scope.hasCrashPoints()).stream())
@@ -81,11 +82,8 @@ public final class Coverage {
         Map<String, List<String>> all = new LinkedHashMap<>();
         for (String workload : workloads()) {
             Map<String, Long> row = met().getOrDefault(workload, Map.of());
-            all.put(
-                    workload,
-                    families().stream()
-                            .filter(family -> !row.containsKey(family))
-                            .toList());
+            Stream<String> lacking = families().stream().filter(family -> !row.containsKey(family));
+            all.put(workload, lacking.toList());
         }
         all.values().removeIf(List::isEmpty);
         return all;

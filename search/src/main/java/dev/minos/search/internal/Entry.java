@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,7 @@ public record Entry(
      * @param steps the steps by which the store changes its files, as far as they were learned in this episode
      * @param struck the faults that struck at such a step, each as {@code FAULT at STEP}
      * @param companions the workloads that ran beside {@code workload}, as far as they have a verdict
+     * @param profile what had been measured of the store by its end; null in the journals of earlier releases
      * @param time null if it could not run, and in the journals of earlier releases
      */
     public record Episode(
@@ -89,54 +91,14 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> steps,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> struck,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> companions,
-            @Nullable Time time) {
+            @Nullable Time time,
+            @Nullable StoreProfile profile) {
         /** The workloads that have a verdict. */
         List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());
             return hasVerdict
                     ? Stream.concat(Stream.of(workload), companions.stream()).toList()
                     : List.of();
-        }
-
-        /** An episode without crash points. */
-        public Episode(
-                long number,
-                String workload,
-                int nodes,
-                List<String> plan,
-                List<String> choices,
-                String conclusion,
-                String reason,
-                long operations,
-                long millis,
-                long failover,
-                List<String> situations,
-                List<String> events,
-                String finding,
-                int leaderChanges,
-                boolean measuring,
-                boolean failedOver) {
-            this(
-                    number,
-                    workload,
-                    nodes,
-                    plan,
-                    choices,
-                    conclusion,
-                    reason,
-                    operations,
-                    millis,
-                    failover,
-                    situations,
-                    events,
-                    finding,
-                    leaderChanges,
-                    measuring,
-                    failedOver,
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    null);
         }
     }
 

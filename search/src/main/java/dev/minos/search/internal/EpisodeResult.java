@@ -5,12 +5,12 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,14 +44,11 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                                 Suspects.isSuspect(one.result.observations().untestedReasons()))
                         .thenComparing(one -> hasPassed(one.result))
                         // A replay has only this workload, and large values may be why the store failed for all.
-                        .thenComparing(one -> hasPassed(one.result)
-                                ? 0
-                                : one.result
-                                        .scenario()
-                                        .workload()
-                                        .kind()
-                                        .valueSize()
-                                        .most()));
+                        .thenComparing(one -> hasPassed(one.result) ? 0 : largestValue(one.result)));
+    }
+
+    private static int largestValue(RunResult result) {
+        return result.scenario().workload().kind().valueSize().most();
     }
 
     private static List<FailureKind> symptoms(PlannedEpisode episode, RunResult result) throws IOException {
@@ -60,7 +57,7 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
         }
         Set<FailureKind.Category> excused = result.observations().interrupted()
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
-                : episode.kind() == PlannedEpisode.Kind.TRIAL ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+                : episode.author() instanceof TimeoutTrial ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
         return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
                 .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
                 .toList();
@@ -85,11 +82,6 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
         return result.conclusion() == Conclusion.EXPECTED;
     }
 
-    Entry.Episode entry(
-            Duration failover, RunEvents events, CrashRecord crashes, @Nullable String gap, String finding) {
-        return entry(failover, events, crashes, gap, finding, null);
-    }
-
     /**
      * Its line in the journal.
      *
@@ -97,7 +89,7 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
      * @param finding the key of its finding; empty if it has none
      */
     Entry.Episode entry(
-            Duration failover,
+            StoreProfile profile,
             RunEvents events,
             CrashRecord crashes,
             @Nullable String gap,
@@ -119,13 +111,13 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                 hasFailed() ? "" : hasPassed(result) ? Objects.requireNonNullElse(gap, "") : result.sentence(),
                 all.stream().mapToLong(RunResult::operations).sum(),
                 result.took().toMillis(),
-                failover.toMillis(),
+                profile.knowsFailover() ? profile.failover() : 0,
                 Stream.concat(struck, disks).distinct().toList(),
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
                 finding,
-                Elections.changes(events).size(),
+                Measurements.changes(events).size(),
                 episode.isProbe(),
-                all.stream().anyMatch(Elections::hasFailedOver),
+                all.stream().anyMatch(Measurements::hasFailedOver),
                 // Crash points run on the first build, and cannot reach the steps of an upgrade.
                 Upgrades.areIn(episode.fitted()) ? List.of() : crashes.steps(),
                 crashes.struck(),
@@ -133,28 +125,24 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                         .filter(other -> hasPassed(other) && !other.equals(result))
                         .map(this::workload)
                         .toList(),
-                time);
+                time,
+                profile);
     }
 
     /** The line of an episode that could not run. */
-    static Entry.Episode unstarted(PlannedEpisode episode, Duration failover, String reason) {
+    static Entry.Episode unstarted(PlannedEpisode episode, StoreProfile profile, String reason) {
+        long number = episode.number();
+        String name = episode.drawn().workload();
+        int nodes = episode.fitted().nodes();
+        List<String> plan = episode.fitted().plan().lines();
+        List<String> choices = episode.drawn().choices();
+        String failed = Conclusion.FAILED.text();
+        long failover = profile.knowsFailover() ? profile.failover() : 0;
+        boolean isProbe = episode.isProbe();
+        List<String> none = List.of();
         return new Entry.Episode(
-                episode.number(),
-                episode.drawn().workload(),
-                episode.fitted().nodes(),
-                episode.fitted().plan().lines(),
-                episode.drawn().choices(),
-                Conclusion.FAILED.text(),
-                reason,
-                0,
-                0,
-                failover.toMillis(),
-                List.of(),
-                List.of(),
-                "",
-                0,
-                episode.isProbe(),
-                false);
+                number, name, nodes, plan, choices, failed, reason, 0, 0, failover, none, none, "", 0, isProbe, false,
+                none, none, none, null, profile);
     }
 
     private String workload(RunResult one) {

@@ -2,12 +2,15 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.effect.Futility;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Bystander;
@@ -17,55 +20,55 @@ import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Combinations;
 import dev.minos.scenario.internal.generate.Contention;
 import dev.minos.scenario.internal.generate.DataChoices;
+import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Operations;
 import dev.minos.scenario.internal.generate.Outages;
 import dev.minos.scenario.internal.generate.Pairs;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.SingleFaults;
-import dev.minos.scenario.internal.generate.Stage;
+import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.search.internal.PlannedEpisode.Kind;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what each job runs next, and on which cluster, from what all have run before. Safe for use by many threads. */
+/** Decides what each job runs next, and on which cluster, from what all have run before. It is thread-safe. */
 final class Episodes {
     private static final int MAX_ATTEMPTS = 50;
-    /** How many draws each repetition of a known failure counts for. */
+    /** Each repetition of a known failure counts for so many draws. */
     private static final int REPEAT_PENALTY = 2;
-
-    private static final int FAILOVERS_IN_USUAL_EPISODE = 5;
-    private static final int MAX_COST = 2;
 
     private final SearchedSystem system;
     private final Scope scope;
     private final Generator generator;
     private final Combinations combinations = new Combinations();
     private final Scheduler scheduler;
-    private final Turns turns;
-    private final Pace pace;
-    private final Deque<Scenario> regressions = new ArrayDeque<>();
-    private final Elections elections;
-    private final Probes probes;
-    /** The workloads that have yet to get their burst of contention. */
-    private final Deque<String> bursts = new ArrayDeque<>();
-
-    private Start start = Start.NONE;
+    private final StrategyPicker picker;
+    private final Regressions regressions;
+    private final FailoverProbe probe;
+    private final TimeoutTrial trial;
+    private final Bursts bursts = new Bursts();
+    private StoreProfile profile;
+    private boolean hasProbed;
+    volatile boolean hasRandomFaults;
     private ValueLimits limits = ValueLimits.NONE;
 
     /** A file that a first start leaves unsynced is then known, and must not end every later episode. */
@@ -77,10 +80,19 @@ final class Episodes {
         this.generator = new Generator(scope.repertoire(), seed);
         CrashPoints crashPoints = new CrashPoints(scope.crashRules());
         earlier.steps().forEach((step, faults) -> crashPoints.postpone(step, faults.keySet()));
+        this.profile = StoreProfile.assumed(earlier.failover(), 0, Millis.LEAST_MARGIN);
+        this.regressions = new Regressions(earlier, system, scope);
+        this.probe = new FailoverProbe(system, scope);
+        Duration declared = system.electionTimeout().orElse(Duration.ZERO);
+        this.trial = new TimeoutTrial(declared.toMillis(), system.tick().toMillis());
         this.scheduler = new Scheduler(List.of(
+                regressions,
+                probe,
+                trial,
+                bursts,
                 new Outages(),
                 new SingleFaults(),
-                new Operations(scope.operations()),
+                new Operations(scope.crashRules().operations()),
                 new Lag(),
                 new Bystander(),
                 new Chains(),
@@ -88,102 +100,80 @@ final class Episodes {
                 combinations,
                 new Contention(),
                 new Upgrades(scope.upgrades())));
-        this.turns = new Turns(
-                generator,
-                scheduler,
-                one -> scope.crashRules().isAlone() && one.equals(crashPoints),
-                system.capabilities().contains(Capability.SHARDED));
-        earlier.coverage()
-                .met()
-                .forEach((workload, families) -> generator.pairs().met(workload, families.keySet()));
-        this.elections = new Elections(system.electionTimeout().orElse(Duration.ZERO), system.tick());
-        this.pace = new Pace(earlier.failover(), longestFailover());
-        this.probes = new Probes(system, scope, pace, elections);
+        boolean isAlone = scope.crashRules().isAlone();
+        boolean isSharded = system.capabilities().contains(Capability.SHARDED);
+        this.picker = new StrategyPicker(generator, scheduler, one -> isAlone && one.equals(crashPoints), isSharded);
+        Pairs pairs = generator.pairs();
+        earlier.coverage().met().forEach((workload, families) -> pairs.met(workload, families.keySet()));
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
-        regressions.addAll(Regressions.of(earlier, system, scope));
-        if (!system.carriesMessages() && !scope.crashRules().isAlone()) {
+        if (!system.carriesMessages() && !isAlone) {
             // The rest run beside these under the first faults.
-            bursts.addAll(Choices.preferring(
-                    List.copyOf(scope.repertoire().workloads().keySet()),
-                    name -> Pairs.Kind.of(name) != Pairs.Kind.OTHER));
+            List<String> names = List.copyOf(scope.repertoire().workloads().keySet());
+            bursts.waiting.addAll(Choices.preferring(names, name -> Pairs.Kind.of(name) != Pairs.Kind.OTHER));
         }
-    }
-
-    private Duration longestFailover() {
-        boolean isQuick = system.carriesMessages()
-                || !system.promises().failsOver()
-                || system.promises().tolerates() == 0
-                || system.electionTimeout().map(own -> own.toSeconds() < 5).orElse(canHurry());
-        return isQuick ? Generator.LONGEST_ELECTION : Generator.LONGEST_FAILOVER;
-    }
-
-    private boolean canHurry() {
-        return system.options().stream().anyMatch(option -> option.startsWith("election-timeout"));
     }
 
     synchronized PlannedEpisode next(long number, ClusterUse use) {
-        Scenario old = regressions.poll();
-        if (old != null) {
-            return PlannedEpisode.repeating(number, old);
-        }
-        SearchedSystem.UnfitException unfit = null;
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             try {
-                // Another draw for the same number, since the counts of the choices have changed.
-                PlannedEpisode opening = use.isOpening() ? opening(number, use) : null;
-                return opening == null ? drawn(number, use) : opening;
+                // Each attempt differs, since the counts of the choices have changed.
+                return draw(number, use);
             } catch (SearchedSystem.UnfitException e) {
-                unfit = e;
+                if (attempt == MAX_ATTEMPTS) {
+                    throw new IllegalStateException("No episode fits this system: " + e.getMessage() + ".");
+                }
             }
         }
-        throw new IllegalStateException(
-                "No episode fits this system: " + Objects.requireNonNull(unfit).getMessage() + ".");
     }
 
-    /** The measurement and the bursts, on the store as it comes. Null when they are over. */
-    private @Nullable PlannedEpisode opening(long number, ClusterUse use) {
-        ClusterSettings settings = use.settings();
-        if (settings == null) {
-            settings = use.begin(
-                    system.carriesMessages() ? generator.cluster(number) : ClusterSettings.plain(scope.repertoire()),
-                    0);
-        }
-        Generator.Episode measuring = probes.next(generator, number, settings);
-        if (measuring != null) {
-            return next(Kind.MEASURING, null, measuring, settings);
-        }
-        if (!bursts.isEmpty()) {
-            return burst(Kind.BURST, number, settings, bursts.remove());
-        }
-        Generator.Episode outlasting = probes.outlasting(generator, number, settings);
-        if (outlasting != null) {
-            return next(Kind.OUTLASTING, null, outlasting, settings);
-        }
-        use.endOpening();
-        return null;
+    private long timeout() {
+        return system.takesElectionTimeout() && profile.start() > 0 ? trial.timeout(profile) : 0;
     }
 
-    private PlannedEpisode drawn(long number, ClusterUse use) {
-        ClusterSettings settings = use.settings();
-        if (settings == null
-                || isOutdated(use)
-                || use.isUsedUp(start.took(), system.sizes().size() > 1)) {
-            long timeout = canHurry() ? elections.timeout(start.cost()) : 0;
-            settings = use.begin(turns.cluster(number, use, timeout, speed()), timeout);
+    private ClusterSettings cluster(long number, ClusterUse use, DrawContext shipped) {
+        ClusterSettings old = use.settings;
+        if (old != null) {
+            DrawContext context = generator.context(old, profile);
+            // The first cluster also takes the first random faults, so that they wait for no second start.
+            boolean canOpen = !hasRandomFaults && !context.faults().isEmpty();
+            boolean isNeeded = use.episodes == 0 || canOpen || probe.isDue(context) || bursts.isDue(context);
+            boolean isUsedUp = use.isUsedUp(profile, system.sizes().size() > 1);
+            if ((use.timeout == 0 && isNeeded) || (use.timeout == timeout() && !isUsedUp)) {
+                return old;
+            }
         }
-        if (use.timeout() > 0 && !elections.isProven() && settings.nodes() > 1 && !settings.isRelaxed()) {
-            return burst(Kind.TRIAL, number, settings, generator.mainWorkload());
+        return probe.isDue(shipped) || (!hasRandomFaults && timeout() == 0 && bursts.isDue(shipped))
+                ? use.begin(shipped.cluster(), 0)
+                : use.begin(picker.cluster(number, use, timeout(), profile), timeout());
+    }
+
+    private PlannedEpisode draw(long number, ClusterUse use) {
+        DrawContext shipped = generator.context(ClusterSettings.first(scope.repertoire()), profile);
+        ClusterSettings settings = cluster(number, use, shipped);
+        DrawContext context = generator.context(settings, profile);
+        boolean isMeasured = use.timeout == profile.timeout() && (use.timeout > 0 || !probe.isPending(shipped));
+        Predicate<Strategy> preferred = Strategy::goesFirst;
+        if (!hasProbed && probe.isPending(shipped)) {
+            // Crashes need no failover time, so they fill the wait for its measurement.
+            preferred = preferred.or(one -> one.suitsOneNode() && !profile.knowsFailover());
+        } else if (!hasRandomFaults && !trial.isDue(context) && !regressions.isDue(context)) {
+            preferred = SingleFaults.class::isInstance;
         }
-        Stage stage = generator.stage(settings, speed());
-        Strategy author = turns.next(stage, use.timeout());
+        Strategy author = picker.next(context, use.timeout, preferred);
+        if (author instanceof Regressions) {
+            // A recorded scenario brings its own cluster and clients.
+            use.settings = null;
+            return PlannedEpisode.repeating(number, regressions.waiting.remove(0));
+        }
+        hasRandomFaults |= !author.goesFirst();
         for (int attempt = 1; ; attempt++) {
-            Generator.Episode drawn = generator.draw(number, settings, speed(), author::draw);
+            Generator.Episode drawn = generator.draw(number, settings, profile, author::draw);
             try {
-                return next(Kind.SCHEDULED, author, drawn, settings);
+                return fit(author, drawn, context, isMeasured || author instanceof TimeoutTrial);
             } catch (SearchedSystem.UnfitException e) {
                 author.dropped(drawn.draft());
                 // A draw beyond the store's promises costs no time, so the strategy keeps its turn.
-                if (attempt == MAX_ATTEMPTS || author.share(stage) == 0) {
+                if (attempt == MAX_ATTEMPTS || author.share(context) == 0) {
                     scheduler.missed(author);
                     throw e;
                 }
@@ -191,62 +181,34 @@ final class Episodes {
         }
     }
 
-    private PlannedEpisode burst(Kind kind, long number, ClusterSettings settings, String workload) {
-        return next(kind, null, generator.burst(number, settings, speed(), workload), settings);
-    }
-
-    private PlannedEpisode next(
-            Kind kind, @Nullable Strategy author, Generator.Episode drawn, ClusterSettings settings) {
-        List<Fault> expected = scope.repertoire().faults().stream()
-                .filter(fault -> settings.supports(fault) && !fault.needs().isEmpty())
-                .map(fault -> fault.sample("n1", "n1"))
-                .toList();
-        List<Scenario> parts = drawn.parts().stream()
-                .map(part -> DataChoices.padded(
-                        system.fitted(withLeastTimeout(kind, part.scenario())), part.valueBytes(), limits))
-                .map(part -> hasFailedAtPowerLoss
-                        ? ScenarioBuilder.of(part, draft -> draft.timing = draft.timing.withWriteback())
-                        : part)
-                .toList();
-        int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : start.bearableRate();
-        return new PlannedEpisode(kind, author, drawn, Workloads.within(rate, parts), expected);
-    }
-
-    private Generator.Speed speed() {
-        Duration failover = pace.failover();
-        return new Generator.Speed(
-                failover,
-                elections.time(failover),
-                elections.timeInChains(failover),
-                elections.restart(start.took()),
-                pace.margin(),
-                pace.failsOver() && scope.repertoire().failsOver());
-    }
-
-    /** Whether another job has found since that the store needs a longer election timeout, or bears a shorter one. */
-    private boolean isOutdated(ClusterUse use) {
-        return use.timeout() > 0 && use.timeout() != elections.wanted();
-    }
-
-    private Scenario withLeastTimeout(Kind kind, Scenario scenario) {
-        Duration least = Duration.ofSeconds(kind == Kind.MEASURING && probes.mayHaveLease() ? 1 : 0);
-        return Workloads.withTimeout(
-                scenario, Collections.max(List.of(scenario.workload().timeout(), pace.leastTimeout(), least)));
-    }
-
-    /** Whether more jobs can begin: they need what the first one measures. */
-    synchronized boolean isMeasured(ClusterUse first) {
-        ClusterSettings settings = first.settings();
-        return !first.isOpening() || probes.servedThroughout() || (settings != null && probes.isMeasured(settings));
+    private PlannedEpisode fit(Strategy author, Generator.Episode drawn, DrawContext context, boolean isMeasured) {
+        boolean isProbe = author instanceof FailoverProbe;
+        long clientTimeout = Math.max(profile.clientTimeout(), probe.clientTimeout(isProbe));
+        // A store whose failover time is unknown has stalled only after most of the longest one.
+        long recovery = isMeasured && !isProbe ? 0 : probe.longest * 3 / 4;
+        List<Fault> expected = new ArrayList<>();
+        context.faults(fault -> !fault.needs().isEmpty()).forEach(fault -> expected.add(fault.sample("n1", "n1")));
+        List<Scenario> parts = new ArrayList<>();
+        for (Generator.Part part : drawn.parts()) {
+            Scenario fitted = system.fitted(Workloads.waiting(part.scenario(), clientTimeout, recovery));
+            Timing timing = hasFailedAtPowerLoss ? fitted.timing().withWriteback() : fitted.timing();
+            fitted = ScenarioBuilder.of(fitted, draft -> draft.timing = timing);
+            parts.add(DataChoices.padded(fitted, part.valueBytes(), limits));
+        }
+        int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : profile.rate();
+        List<Plan.Step> steps = parts.get(0).plan().steps();
+        long millis = Share.BUDGET_PER_COST * context.cost(steps) + Millis.LEAST_BUDGET;
+        Duration budget = isProbe || steps.isEmpty() ? Timing.ENDLESS : Duration.ofMillis(millis);
+        return new PlannedEpisode(author, drawn, Workloads.within(rate, parts), expected, budget);
     }
 
     synchronized void padWithin(ValueLimits found) {
         limits = found;
     }
 
-    /** Whether a new cluster costs less than the data that this episode has left would. */
+    /** Returns whether a new cluster costs less than the data that this episode has left would. */
     synchronized boolean hasSpoiled(PlannedEpisode episode) {
-        return speed().isLight() && episode.parts().stream().anyMatch(DataChoices::isBulky);
+        return profile.start() < profile.check() && episode.parts().stream().anyMatch(DataChoices::isBulky);
     }
 
     /** Counts the pairs of an episode that has been recorded. */
@@ -256,33 +218,26 @@ final class Episodes {
         }
     }
 
-    synchronized Start start() {
-        return start;
-    }
-
-    /** Zero until it has been measured. */
-    synchronized Duration failover() {
-        return pace.hasMeasured() ? pace.failover() : Duration.ZERO;
+    synchronized StoreProfile profile() {
+        return profile;
     }
 
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
-    synchronized boolean started(ClusterUse use, Cluster running, Start latest) {
-        // A single node starts sooner, which does not make the store light.
-        start = use.isOfOneNode() && system.sizes().size() > 1 && !start.equals(Start.NONE) ? start : latest;
+    synchronized boolean started(ClusterUse use, Cluster running, Map<Measure, Long> start) {
+        // A single node starts sooner than the clusters for which the profile stands.
+        profile = use.isOfOneNode() && system.sizes().size() > 1 ? profile : profile.after(start);
         combinations.alsoAimAt(system.services().stream().filter(running::isUp).toList());
-        ClusterSettings settings = use.settings();
-        if (settings == null) {
+        if (use.settings == null) {
             return false;
         }
         List<FaultTemplate> before = scope.repertoire().faults();
         List<String> nodes = running.nodes();
-        for (FaultTemplate template : before) {
-            String obstacle = settings.supports(template)
-                    ? Futility.of(template.sample(nodes.get(0), nodes.get(nodes.size() - 1)), running)
-                    : null;
+        DrawContext context = generator.context(Objects.requireNonNull(use.settings), profile);
+        for (FaultTemplate template : context.faults()) {
+            String obstacle = Futility.of(template.sample(nodes.get(0), nodes.get(nodes.size() - 1)), running);
             // A fault without needs may only lack the other kind of network.
             if (obstacle != null
-                    && (settings.needs().isEmpty() || !template.needs().isEmpty())) {
+                    && (!context.has(Need.PACKETS) || !template.needs().isEmpty())) {
                 scope.exclude(template, obstacle);
             }
         }
@@ -291,65 +246,53 @@ final class Episodes {
     }
 
     /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
-    synchronized @Nullable String ended(ClusterUse use, PlannedEpisode episode, RunResult result, RunEvents events)
+    synchronized @Nullable String ended(
+            ClusterUse use, PlannedEpisode episode, RunResult result, RunEvents events, long checkMillis)
             throws IOException {
-        List<Long> changes = Elections.changes(events);
+        List<Long> changes = Measurements.changes(events);
         boolean isChain = episode.aimsAtElections();
-        String gap = isChain
-                ? Elections.gap(result.windows(), changes, scope.repertoire().reportsLeader())
-                : null;
+        boolean reportsLeader = scope.repertoire().reportsLeader();
+        String gap = isChain ? Measurements.gap(result.windows(), changes, reportsLeader) : null;
         boolean hasPassed = result.conclusion() == Conclusion.EXPECTED && gap == null;
-        if (episode.kind() == Kind.MEASURING) {
-            elections.measured(result, changes);
-        } else if (episode.kind() == Kind.TRIAL) {
-            // One election may be due to the start of the cluster, so the trial is then repeated.
-            if (!isOutdated(use) && (!hasPassed || changes.size() != 1 || !use.isFresh())) {
-                tried(hasPassed && changes.isEmpty());
-            }
-        } else if (isChain) {
-            ClusterSettings settings = use.settings();
-            if (settings != null && !settings.isRelaxed() && !isOutdated(use)) {
-                elections.learn(result.windows(), changes);
-            }
-            elections.adapt(gap != null && result.conclusion() != Conclusion.VIOLATED);
+        Generator.Episode drawn = episode.drawn();
+        boolean hasStarted = result.conditions().earlierScenarios().isEmpty();
+        long own = Math.max(0, result.took().toMillis() - (hasStarted ? profile.start() : 0));
+        Map<Measure, Long> seen = Measurements.of(result, events, isChain);
+        seen.put(Measure.CHECK, hasPassed && episode.fitted().breaks() ? checkMillis : 0);
+        if (isChain) {
+            boolean isUsual = use.settings != null && !use.settings.isRelaxed();
+            seen.put(Measure.ELECTION, isUsual ? trial.plausible(Measurements.election(result.windows(), changes)) : 0);
+            seen.put(Measure.CHAIN_TOO_FAST, gap != null && result.conclusion() != Conclusion.VIOLATED ? 1L : 0L);
+        } else if (seen.getOrDefault(Measure.TOO_FEW_WRITES, 0L) == 0) {
+            seen.putAll(Measurements.failover(result, reportsLeader ? changes : null, profile, probe.longest));
         }
-        elections.learnRestart(events);
+        probe.measure(drawn.draft(), result, changes, profile, seen);
+        if (use.timeout != profile.timeout()) {
+            seen.keySet().removeAll(Set.of(Measure.FAILOVER, Measure.LEAST_FAILOVER, Measure.ELECTION));
+        }
+        // One election may be due to the start of the cluster, so the trial is then repeated.
+        if (episode.author() instanceof TimeoutTrial && (!hasPassed || changes.size() != 1 || use.episodes > 0)) {
+            seen.putAll(trial.tried(use.timeout, hasPassed && changes.isEmpty()));
+        }
+        profile = profile.after(seen);
+        hasProbed |= episode.isProbe() && hasPassed && (profile.knowsFailover() || !scope.needsFailover());
         scope.learn(FaultWindow.steps(new RunDirectory(result.directory()).faults()));
         generator.restrictTo(scope.repertoire().faults());
-        use.add(result.took());
-        probes.learn(episode, result, changes, hasPassed);
-        // Time is shared out, not episodes: a restart can take ten times as long as a partition.
-        Generator.Episode drawn = episode.drawn();
-        boolean sharesStart = result.conditions().earlierScenarios().isEmpty();
-        Duration own = Collections.max(
-                List.of(Duration.ZERO, result.took().minus(sharesStart ? start.took() : Duration.ZERO)));
-        long usual = own.dividedBy(pace.failover().multipliedBy(FAILOVERS_IN_USUAL_EPISODE));
-        List<String> faults =
-                drawn.choices().stream().filter(one -> one.startsWith("fault ")).toList();
-        generator.discourage(faults, Math.min(MAX_COST, Math.max(0, usual - 1)));
-        if (episode.author() != null) {
-            turns.spent(episode.fitted().nodes(), result.took());
+        use.episodes++;
+        use.millis += result.took().toMillis();
+        if (episode.author() != null && !episode.author().goesFirst()) {
+            picker.spent(episode.fitted().nodes(), result.took());
         }
-
-        scheduler.ended(
-                episode.author(),
-                new Strategy.Outcome(drawn.draft(), drawn.scenario(), result.directory(), events, own, hasPassed),
-                RunVerdict.of(result).isUnknownFromOverload());
+        Duration took = Duration.ofMillis(own);
+        Strategy.Outcome outcome =
+                new Strategy.Outcome(drawn.draft(), drawn.scenario(), result.directory(), events, took, hasPassed);
+        scheduler.ended(episode.author(), outcome, RunVerdict.of(result).isUnknownFromOverload());
         return gap;
-    }
-
-    private void tried(boolean isBorne) {
-        if (isBorne) {
-            elections.prove();
-            pace.expect(elections.time(pace.failover()));
-        } else {
-            elections.slowDown();
-        }
     }
 
     /** The failed cluster is gone, so other settings cost nothing. */
     synchronized void failed(ClusterUse use, PlannedEpisode episode, boolean isKnown) {
-        use.end();
+        use.settings = null;
         hasFailedAtPowerLoss |= episode.fitted().faults().stream().anyMatch(PowerFault.class::isInstance);
         if (isKnown) {
             generator.discourage(episode.drawn().choices(), REPEAT_PENALTY);
@@ -367,15 +310,10 @@ final class Episodes {
     synchronized boolean couldNotRun(ClusterUse use, PlannedEpisode episode) {
         ClusterSettings plain = ClusterSettings.plain(scope.repertoire());
         dropped(episode);
-        boolean wasPlain = plain.equals(use.settings());
+        boolean wasPlain = plain.equals(use.settings);
         generator.discourage(episode.drawn().choices(), 5L * REPEAT_PENALTY);
-        if (use.timeout() > 0 && !isOutdated(use) && !elections.isProven()) {
-            elections.slowDown();
-        }
+        profile = profile.after(trial.tried(use.timeout, false));
         use.begin(plain, 0);
-        if (!wasPlain && !pace.hasMeasured()) {
-            probes.beginAgain();
-        }
         return !wasPlain;
     }
 }

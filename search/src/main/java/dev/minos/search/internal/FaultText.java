@@ -39,12 +39,9 @@ final class FaultText {
             start += (on.delay().isZero() ? "at" : time(on.delay()) + " after") + " the event '" + event + "', ";
         }
         Plan.Until until = step.until();
-        return start
-                + step.fault().line()
-                + (step.hold().isZero() ? "" : " for " + time(step.hold()))
-                + (until == null
-                        ? ""
-                        : ", and until the store has acknowledged " + Formats.count(until.writes(), "write"));
+        String writes =
+                until == null ? "" : ", and until the store has acknowledged " + Formats.count(until.writes(), "write");
+        return start + step.fault().line() + (step.hold().isZero() ? "" : " for " + time(step.hold())) + writes;
     }
 
     private static String time(Duration time) {

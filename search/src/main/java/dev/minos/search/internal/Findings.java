@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Findings {
     private static final String SCENARIO = "finding.yaml";
-    private static final String REPLAYS = "replays";
-    /** Of the faults of a plan that is worth printing, and replaying as it is. */
+
+    /** A plan of so many faults is worth printing, and replaying as it is. */
     private static final int MAX_FAULTS = 10;
 
     private static final int MAX_CANDIDATES = 50;
-    /** Of groups, which bounds the disk that a store with many symptoms fills. */
+    /** This number of findings bounds the disk that a store with many symptoms fills. */
     private static final int MAX_KEPT = 50;
 
     private final SearchDirectory directory;
@@ -71,11 +71,11 @@ final class Findings {
     boolean recurs(Scenario episode, FailureKind kind, List<FailureKind> symptoms) throws IOException {
         for (SearchRecord.Located earlier : directory.earlier().findings()) {
             Entry.Finding old = earlier.finding();
+            Path file = earlier.directory().resolve(old.reproduction().scenario());
             if (old.key().equals(kind.key())
                     && old.reproduction().failed() > 0
                     && old.reproduction().plan().equals(episode.plan().lines())
-                    && Files.exists(
-                            earlier.directory().resolve(old.reproduction().scenario()))) {
+                    && Files.exists(file)) {
                 told.accept("again    " + old.description());
                 record(old, kind, symptoms);
                 return true;
@@ -91,14 +91,9 @@ final class Findings {
         String name = run.getFileName().toString();
         Path scenario = new RunDirectory(run).scenario();
         List<String> counterexample = List.of();
+        List<String> plan = episode.scenario().plan().lines();
         Entry.Reproduction reproduction = new Entry.Reproduction(
-                name + "/" + scenario.getFileName(),
-                episode.scenario().plan().lines(),
-                ReplayLine.command("replay", run),
-                0,
-                0,
-                false,
-                List.of());
+                name + "/" + scenario.getFileName(), plan, ReplayLine.command("replay", run), 0, 0, false, List.of());
         try {
             counterexample = ViolationText.lines(episode.modes(), run);
             Reproducer unreplayed = reproducer(run, kind, List.of());
@@ -108,14 +103,9 @@ final class Findings {
             // The verdict holds without its explanation.
             told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
+        long millis = after.toMillis();
         Entry.Finding finding = new Entry.Finding(
-                kind.key(),
-                kind.description(),
-                episode.sentence(),
-                counterexample,
-                name,
-                after.toMillis(),
-                reproduction);
+                kind.key(), kind.description(), episode.sentence(), counterexample, name, millis, reproduction);
         return record(finding, kind, symptoms);
     }
 
@@ -170,17 +160,16 @@ final class Findings {
             }
             return finding;
         } finally {
-            Trees.remove(directory.work().resolve(REPLAYS + "-" + run.getFileName()));
+            Trees.remove(replaysOf(run));
         }
     }
 
+    private Path replaysOf(Path run) {
+        return directory.work().resolve("replays-" + run.getFileName());
+    }
+
     private Reproducer reproducer(Path run, FailureKind kind, List<Scenario> earlier) throws IOException {
-        return Reproducer.of(
-                run,
-                kind,
-                earlier,
-                new Reproducer.Workplace(
-                        setup, directory.work().resolve(REPLAYS + "-" + run.getFileName()), line -> {}));
+        return Reproducer.of(run, kind, earlier, new Reproducer.Workplace(setup, replaysOf(run), line -> {}));
     }
 
     private Entry.Reproduction write(Reproduction result, Path run, List<String> nearest) throws IOException {

@@ -1,23 +1,35 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A search that goes on after a fix first shows whether the earlier findings are gone. */
-final class Regressions {
+final class Regressions implements Strategy.First {
     private static final int MOST = 5;
 
-    private Regressions() {}
+    final List<Scenario> waiting;
 
-    static List<Scenario> of(SearchRecord earlier, SearchedSystem system, Scope scope) {
-        return earlier.findings().stream()
-                .flatMap(finding -> scenario(finding, system, scope))
-                .limit(MOST)
-                .toList();
+    Regressions(SearchRecord earlier, SearchedSystem system, Scope scope) {
+        Stream<Scenario> all = earlier.findings().stream().flatMap(finding -> scenario(finding, system, scope));
+        waiting = new ArrayList<>(all.limit(MOST).toList());
+    }
+
+    @Override
+    public boolean isDue(DrawContext context) {
+        return !waiting.isEmpty();
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        return new Draft(TrafficProfile.USUAL, waiting.get(0).plan().steps());
     }
 
     private static Stream<Scenario> scenario(SearchRecord.Located earlier, SearchedSystem system, Scope scope) {

@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.internal.generate.StoreProfile;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +10,7 @@ record ReplayTime(Duration time, boolean shrinks) {
     /** Replays are made even if the time is over, but for no longer than this. */
     static final Duration CONFIRMATION = Duration.ofSeconds(90);
 
-    /** With the start of its cluster. A store with a long failover gets that time, if it is more. */
+    /** A replay includes a start. A store with a long failover gets that time, if it is more. */
     private static final long FAILOVERS_IN_A_REPLAY = 4;
 
     private static final Duration SHRINKING = Duration.ofMinutes(3);
@@ -20,11 +21,11 @@ record ReplayTime(Duration time, boolean shrinks) {
      *
      * @param spent on earlier findings
      */
-    static ReplayTime of(Search.Settings settings, Duration left, Duration spent, Duration failover) {
+    static ReplayTime of(Search.Settings settings, Duration left, Duration spent, StoreProfile profile) {
         Duration share =
                 settings.stopsAtFinding() ? left : settings.time().dividedBy(5).minus(spent);
         Duration time = Collections.min(List.of(share, left, SHRINKING));
-        Duration replaying = failover.multipliedBy(FAILOVERS_IN_A_REPLAY * settings.replays());
+        Duration replaying = Duration.ofMillis(profile.failover() * FAILOVERS_IN_A_REPLAY * settings.replays());
         boolean shrinks = time.compareTo(LEAST_SHRINKING) >= 0 && time.compareTo(replaying) >= 0;
         return new ReplayTime(shrinks ? time : Collections.max(List.of(CONFIRMATION, replaying)), shrinks);
     }

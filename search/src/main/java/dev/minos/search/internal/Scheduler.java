@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the strategy that is furthest below its {@linkplain Strategy#share share}. The time of each episode is credited to
  * all strategies by their present shares, and charged to its author. An episode that does not pass, or does not reach its
- * situation, halves the author's share until one does. Belongs to one thread.
+ * situation, halves the author's share until one does. It belongs to one thread.
  */
 final class Scheduler {
-    /** Charged until an episode has ended, so that other jobs turn to other strategies meanwhile. */
+    /** This time is charged until an episode has ended, so that other jobs turn to other strategies. */
     private static final long ASSUMED_MILLIS = 3_000;
 
-    /** Credited at the start, so that the largest shares go first. */
+    /** This time is credited at the start, so that the largest shares go first. */
     private static final long ADVANCE_MILLIS = 15_000;
 
     private static final int MOST_HALVINGS = 3;
@@ -34,7 +34,7 @@ final class Scheduler {
         int halvings;
     }
 
-    /** Of equals, the first goes first. */
+    /** The order of the strategies breaks ties. */
     Scheduler(List<Strategy> strategies) {
         strategies.forEach(strategy -> accounts.put(strategy, new Account()));
     }
@@ -49,9 +49,11 @@ final class Scheduler {
         uncredited = 0;
     }
 
-    /** Whose turn it is among these. */
+    /** Returns the strategy whose turn it is. */
     Optional<Strategy> first(Predicate<Strategy> canRun) {
-        return accounts.keySet().stream().filter(canRun).max(Comparator.comparingDouble(one -> account(one).owed));
+        return accounts.keySet().stream()
+                .filter(canRun)
+                .max(Comparator.comparingDouble(one -> one.goesFirst() ? Double.MAX_VALUE : account(one).owed));
     }
 
     void began(Strategy author) {
@@ -77,14 +79,14 @@ final class Scheduler {
         }
     }
 
-    /** Also for an episode that did not fit the store, or could not run. */
+    /** An episode that did not fit the store, or could not run, is a miss too. */
     void missed(Strategy author) {
         account(author).halvings = Math.min(MOST_HALVINGS, account(author).halvings + 1);
     }
 
     private void charge(Strategy author, long millis) {
         account(author).owed -= millis;
-        uncredited += millis;
+        uncredited += author.goesFirst() ? 0 : millis;
     }
 
     private Account account(Strategy strategy) {

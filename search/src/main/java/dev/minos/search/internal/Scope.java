@@ -8,17 +8,21 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.generate.Choices;
-import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
@@ -29,7 +33,6 @@ import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.ValueSize;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -43,9 +46,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a search can try on one system and machine, and why it cannot try the rest. Safe for use by many threads. */
+/** What a search can try on one system and machine, and why it cannot try the rest. It is thread-safe. */
 public final class Scope {
-    /** Among what is omitted, for a store whose registers have no strict expectation. */
+    /** This line is among the omissions of a store whose registers have no strict expectation. */
     public static final String NOT_LINEARIZABLE =
             "linearizability: no read mode claims it, so the search checks what the"
                     + " store does promise, and looks for crashes, invented values and replicas that differ";
@@ -85,10 +88,8 @@ public final class Scope {
 
         for (Map.Entry<String, WorkloadSource> workload : wish.workloads().entrySet()) {
             String obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
-            if (obstacle == null) {
+            if (consider("workload " + workload.getKey(), obstacle)) {
                 workloads.put(workload.getKey(), workload.getValue());
-            } else {
-                omit("workload " + workload.getKey(), obstacle);
             }
         }
         if (workloads.isEmpty()) {
@@ -116,10 +117,8 @@ public final class Scope {
             if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
                 obstacle = system.obstacle(Trigger.parse("file fsync"));
             }
-            if (obstacle == null) {
+            if (consider(template.verb(), obstacle)) {
                 faults.add(template);
-            } else {
-                omit(template.verb(), obstacle);
             }
         }
         for (AdminFault operation : system.operations()) {
@@ -130,28 +129,18 @@ public final class Scope {
                         ? "the system file says 'compose: false'"
                         : largest == 1 && operation.target() != Target.Role.ONE ? "needs more nodes" : null;
             }
-            if (obstacle == null) {
+            if (consider(FaultKind.nameOf(operation.line()), obstacle)) {
                 operations.add(operation);
-            } else {
-                omit(FaultKind.nameOf(operation.line()), obstacle);
             }
         }
         if (!system.secondBuild().isEmpty()) {
             addUpgrades(clients, largest);
         }
+        boolean hasLeader = system.capabilities().contains(Capability.LEADER);
+        Promises promises = system.promises();
         repertoire = new Repertoire(
-                workloads,
-                faults,
-                events(),
-                sizes,
-                system.options(),
-                system.capabilities().contains(Capability.LEADER),
-                system.carriesMessages(),
-                system.promises());
-        String lenient = wish.excluded().get(FaultFamily.STRICT_DISK);
-        if (lenient != null) {
-            omit(FaultFamily.STRICT_DISK.text(), lenient);
-        }
+                workloads, faults, events(), sizes, system.options(), hasLeader, system.carriesMessages(), promises);
+        consider(FaultFamily.STRICT_DISK.text(), wish.excluded().get(FaultFamily.STRICT_DISK));
         if (wish.onlyCrashPoints() && !hasCrashPoints()) {
             throw new SearchedSystem.UnfitException(
                     "--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
@@ -165,7 +154,7 @@ public final class Scope {
                     : wish.excluded().get(FaultFamily.UPGRADE);
             obstacle = obstacle == null ? obstacle(sample(template, nodes), clients) : obstacle;
             if (obstacle != null) {
-                omit(template.verb(), obstacle);
+                consider(template.verb(), obstacle);
                 upgradeObstacle = obstacle;
                 return;
             }
@@ -184,20 +173,19 @@ public final class Scope {
         return upgrades;
     }
 
-    /** Whether the search chooses the size of any workload's values. */
+    /** Returns whether the search chooses the size of any workload's values. */
     boolean padsValues() {
         return padsValues;
     }
 
     private boolean hasCrashPoints() {
-        Generator.Speed speed = Generator.Speed.assumed(Generator.USUAL_FAILOVER, Duration.ZERO);
-        ClusterSettings.Wish disks = new ClusterSettings.Wish(0, Set.of(Need.DISK), ClusterSettings.Snapshots.ANY);
-        return new CrashPoints(crashRules()).share(new Generator(repertoire, 0).preview(0, speed, disks)) > 0;
+        ClusterRequirements disks = new ClusterRequirements(0, Set.of(Need.DISK), Snapshots.ANY);
+        return new CrashPoints(crashRules()).share(new Generator(repertoire, 0).preview(0, StoreProfile.UNKNOWN, disks))
+                > 0;
     }
 
     private static Scenario sample(WorkloadSource source, int nodes) {
-        return source.draw(nodes, Generator.USUAL_FAILOVER.toMillis(), new Choices())
-                .following("this search", Plan.of());
+        return source.draw(nodes, Millis.USUAL_FAILOVER, new Choices()).following("this search", Plan.of());
     }
 
     private Fault sample(FaultTemplate template, int nodes) {
@@ -231,22 +219,26 @@ public final class Scope {
                 : obstacle.replace("'" + fault.line() + "' ", "");
     }
 
-    private Set<Trigger.Event> events() {
-        Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
-        for (Trigger.Event event : Trigger.Event.values()) {
-            String argument = event == Trigger.Event.LOG ? "." : event == Trigger.Event.FILE ? "fsync" : "";
+    private Set<Event> events() {
+        Set<Event> events = EnumSet.noneOf(Event.class);
+        for (Event event : Event.values()) {
+            String argument = event == Event.LOG ? "." : event == Event.FILE ? "fsync" : "";
             String obstacle = system.obstacle(new Trigger(event, argument, Duration.ZERO, null));
             if (obstacle == null) {
                 events.add(event);
             } else {
-                omit("event " + event.text(), obstacle.replaceFirst("^waits for .*?, and ", ""));
+                consider("event " + event.text(), obstacle.replaceFirst("^waits for .*?, and ", ""));
             }
         }
         return events;
     }
 
-    private void omit(String what, String reason) {
-        omitted.computeIfAbsent(reason, unused -> new LinkedHashSet<>()).add(what);
+    /** Lists a thing as omitted if it has an obstacle, and returns whether it has none. */
+    private boolean consider(String what, @Nullable String obstacle) {
+        if (obstacle != null) {
+            omitted.computeIfAbsent(obstacle, unused -> new LinkedHashSet<>()).add(what);
+        }
+        return obstacle == null;
     }
 
     /** Gives up a kind of fault that keeps failing and has never taken effect, such as a clock that the store bypasses. */
@@ -266,7 +258,7 @@ public final class Scope {
 
     /** Some obstacles show only in a running cluster. */
     synchronized void exclude(FaultTemplate template, String reason) {
-        omit(template.verb(), reason);
+        consider(template.verb(), reason);
         repertoire = repertoire.withFaults(repertoire.faults().stream()
                 .filter(other -> !other.equals(template))
                 .toList());
@@ -302,33 +294,24 @@ public final class Scope {
                 scenario.workload().kind().word(), settings, scenario.workload().levels(), scenario.expectations());
     }
 
-    /** Whether the other nodes can go on without one. Two can if a service decides between them. */
+    /** Returns whether the other nodes can go on without one. Two can if a service decides between them. */
     boolean hasSpare(int nodes) {
         return nodes >= (system.services().isEmpty() ? 3 : 2);
     }
 
-    /** Whether a search has tested too little unless another node has taken over from a leader. */
+    /** Returns whether a search has tested too little unless another node has taken over from a leader. */
     boolean needsFailover() {
-        return repertoire.reportsLeader()
-                && repertoire.failsOver()
-                && repertoire.removal() != null
-                && hasSpare(repertoire.sizes().get(0));
+        boolean hasSpare = hasSpare(repertoire.sizes().get(0));
+        return repertoire.reportsLeader() && repertoire.failsOver() && repertoire.removal() != null && hasSpare;
     }
 
     CrashPoints.Rules crashRules() {
-        return new CrashPoints.Rules(
-                system.promises(),
-                operations,
-                !wish.excluded().containsKey(FaultFamily.STRICT_DISK),
-                wish.onlyCrashPoints());
+        boolean isStrict = !wish.excluded().containsKey(FaultFamily.STRICT_DISK);
+        return new CrashPoints.Rules(system.promises(), operations, isStrict, wish.onlyCrashPoints());
     }
 
     public Repertoire repertoire() {
         return repertoire;
-    }
-
-    List<AdminFault> operations() {
-        return operations;
     }
 
     private List<String> faultNames() {
@@ -339,7 +322,7 @@ public final class Scope {
                 .map(FaultKind::nameOf)
                 // Crash points return single errors also where lasting ones need more nodes.
                 .flatMap(name -> name.equals(FaultKind.SLOW_FSYNC.verb())
-                                && repertoire.events().contains(Trigger.Event.FILE)
+                                && repertoire.events().contains(Event.FILE)
                         ? Stream.of(name, FaultKind.DISK_ERROR.verb())
                         : Stream.of(name))
                 .distinct()
@@ -374,19 +357,13 @@ public final class Scope {
         }
         // Log lines, file operations and writes are instants, during which nothing else can happen, and a leader is
         // the usual state.
-        Set<Trigger.Event> unlisted = EnumSet.of(
-                Trigger.Event.LOG, Trigger.Event.FILE, Trigger.Event.WRITE, Trigger.Event.COMMIT, Trigger.Event.LEADER);
-        List<String> events = Arrays.stream(Trigger.Event.values())
-                .filter(event -> repertoire.events().contains(event) && !unlisted.contains(event))
-                .map(Trigger.Event::text)
+        EnumSet<Event> unlisted = EnumSet.of(Event.LOG, Event.FILE, Event.WRITE, Event.COMMIT, Event.LEADER);
+        List<String> events = EnumSet.complementOf(unlisted).stream()
+                .filter(repertoire.events()::contains)
+                .map(Event::text)
                 .toList();
+        List<String> workloads = List.copyOf(repertoire.workloads().keySet());
         return new Entry.Scope(
-                List.copyOf(repertoire.workloads().keySet()),
-                faults,
-                events,
-                lines,
-                needsFailover(),
-                wish.onlyCrashPoints(),
-                hasCrashPoints());
+                workloads, faults, events, lines, needsFailover(), wish.onlyCrashPoints(), hasCrashPoints());
     }
 }

@@ -14,6 +14,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -75,7 +77,7 @@ public final class Search {
     private Duration reproducing = Duration.ZERO;
     private long lastNumber;
     private int mostAtOnce;
-    private volatile Duration latestStart = Duration.ZERO;
+
     private volatile boolean interrupted;
     /** Further jobs wait for the first cluster, which shows whether the store matches its file. */
     private volatile boolean hasStarted;
@@ -137,7 +139,7 @@ public final class Search {
         Job(int index) {
             super(system.systems());
             this.index = index;
-            use = new ClusterUse(index == 0);
+            use = new ClusterUse();
             work = index == 0 ? directory.work() : directory.work().resolve("job-" + (index + 1));
             warm = new WarmCluster(setup(this), work);
             thread = new Thread(this::run, "search-job-" + (index + 1));
@@ -153,13 +155,13 @@ public final class Search {
         @Override
         public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
             // The preflight is no part of a start.
-            Start start =
-                    madeNanos == 0 ? null : Start.of(system.cluster(), Duration.ofNanos(System.nanoTime() - madeNanos));
+            Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
+            Map<Measure, Long> start = madeNanos == 0 ? null : Measurements.start(system.cluster(), took);
             super.whenStarted(system, stopped);
             hasStarted = true;
             isUp = true;
             cluster = system;
-            latestStart = start == null ? latestStart : start.took();
+
             if (start != null && episodes.started(use, system.cluster(), start)) {
                 synchronized (Search.this) {
                     directory.add(Entry.of(scope.entry()));
@@ -224,7 +226,8 @@ public final class Search {
     }
 
     private boolean isOver() {
-        return interrupted || left().isNegative() || left().plus(OVERTIME).compareTo(latestStart) < 0 || isSatisfied();
+        boolean isLate = left().plus(OVERTIME).toMillis() < episodes.profile().start();
+        return interrupted || left().isNegative() || isLate || isSatisfied();
     }
 
     private synchronized long nextNumber() {
@@ -246,12 +249,10 @@ public final class Search {
 
     private void episode(Job job) throws IOException, InterruptedException {
         PlannedEpisode next = episodes.next(nextNumber(), job.use);
-        // Large values may overwhelm a store whose timeouts the search has shortened.
-        if (perform(job, next)
-                && job.use.timeout() == 0
-                && scope.padsValues()
-                && !isOver()
-                && !knowsValues.getAndSet(true)) {
+        // Large values may overwhelm a store whose timeouts the search has shortened, so that is a last resort.
+        boolean suitsValues =
+                (job.use.timeout == 0 && episodes.hasRandomFaults) || elapsed().toMinutes() > 0;
+        if (perform(job, next) && suitsValues && scope.padsValues() && !isOver() && !knowsValues.getAndSet(true)) {
             findValueLimits(job);
         }
         reportLateCrash(job);
@@ -284,11 +285,8 @@ public final class Search {
         Trees.remove(run);
         List<RunResult> results;
         try {
-            job.warm.limit(running -> running.compareTo(
-                            left().isNegative() && next.kind() != PlannedEpisode.Kind.REGRESSION
-                                    ? LEAST_BUDGET
-                                    : Duration.ofMinutes(5))
-                    > 0);
+            job.warm.limit(running ->
+                    running.compareTo(left().isNegative() && next.author() != null ? LEAST_BUDGET : next.budget()) > 0);
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);
@@ -326,13 +324,8 @@ public final class Search {
         if (!limits.harmful().isEmpty()) {
             listener.line("values   a node failed after a value of "
                     + Collections.max(limits.harmful().values()) + " bytes");
-            repeat(
-                    job,
-                    job.latest.stream()
-                            .map(limits::withHarmfulValues)
-                            .flatMap(Optional::stream)
-                            .findFirst()
-                            .orElse(job.latest.get(0)));
+            Stream<Optional<Scenario>> harmful = job.latest.stream().map(limits::withHarmfulValues);
+            repeat(job, harmful.flatMap(Optional::stream).findFirst().orElse(job.latest.get(0)));
         }
     }
 
@@ -350,7 +343,10 @@ public final class Search {
         RunEvents events = RunEvents.read(run);
         CrashRecord crashes = CrashRecord.read(run);
         Entry.Scope before = scope.entry();
-        String gap = episodes.ended(job.use, next, result, events);
+        // The first phase is the start of the cluster.
+        Map<String, Long> phases = job.warm.phaseMillis();
+        long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
+        String gap = episodes.ended(job.use, next, result, events, checkMillis);
         if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
             gap = "None of its faults took effect.";
         }
@@ -363,7 +359,7 @@ public final class Search {
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         List<FailureKind> symptoms = judged.symptoms();
         if (symptoms.isEmpty()) {
-            record(judged.entry(episodes.failover(), events, crashes, gap, "", time));
+            record(judged.entry(episodes.profile(), events, crashes, gap, "", time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return null;
         }
@@ -372,7 +368,7 @@ public final class Search {
                 ? null
                 : findings.keep(result, number, kind, symptoms, elapsed());
         String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(judged.entry(episodes.failover(), events, crashes, gap, key, time));
+        record(judged.entry(episodes.profile(), events, crashes, gap, key, time));
         episodes.failed(job.use, next, finding == null);
         if (kind != null && finding != null) {
             listener.found(finding, directory.own().findings().size());
@@ -389,7 +385,7 @@ public final class Search {
     private void reproduce(Job job, Found found) throws IOException, InterruptedException {
         ReplayTime allowed;
         synchronized (this) {
-            allowed = ReplayTime.of(settings, left(), reproducing, episodes.failover());
+            allowed = ReplayTime.of(settings, left(), reproducing, episodes.profile());
             listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         }
         job.warm.discard();
@@ -416,7 +412,7 @@ public final class Search {
         }
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
         boolean isHopeless = cause instanceof SystemFileException || (!hasStarted && !hasOtherSettings);
-        record(EpisodeResult.unstarted(next, episodes.failover(), Reason.of(cause)));
+        record(EpisodeResult.unstarted(next, episodes.profile(), Reason.of(cause)));
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * One invocation's use of the directory of a search. Several may use it at once: each has a journal and a work directory
- * of its own. Belongs to one thread.
+ * of its own. It belongs to one thread.
  */
 public final class SearchDirectory implements AutoCloseable {
     private static final String PREFIX = "search-";

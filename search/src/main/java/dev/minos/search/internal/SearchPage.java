@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The findings of one or several searches, what they tried, and what they never reached. */
@@ -43,14 +44,14 @@ public record SearchPage(SearchRecord search, Path home) {
                 .sorted(Comparator.comparing(search::isOutdated))
                 .forEach(one -> {
                     findings.add(finding(findings.size() + 1, one));
+                    String name = Formats.visible(one.finding().description(), 200);
+                    String link = "<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>";
                     names.add(Markup.when(
-                            !search.isOutdated(one),
-                            Markup.of(
-                                    "<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>",
-                                    findings.size(),
-                                    findings.size(),
-                                    Formats.visible(one.finding().description(), 200))));
+                            !search.isOutdated(one), Markup.of(link, findings.size(), findings.size(), name)));
                 });
+        List<String> reasons = search.reasons().stream()
+                .map(reason -> Formats.count(reason.getValue()) + " × " + reason.getKey())
+                .toList();
         Markup main = Markup.of(
                 """
                 <header class="top"><span class="brand">Minos</span> <span>search</span> <span class="meta">{}</span></header>
@@ -78,7 +79,9 @@ public record SearchPage(SearchRecord search, Path home) {
                 pairs(),
                 situations(),
                 steps(),
-                gaps());
+                List.of(
+                        list("Not tried", search.inScope(Entry.Scope::omitted)),
+                        list("Episodes without a verdict", reasons)));
         return Page.still("Search: " + systems + " – Minos", main);
     }
 
@@ -165,10 +168,9 @@ public record SearchPage(SearchRecord search, Path home) {
         List<String> commands = starts.subList(Math.max(0, starts.size() - MAX_COMMANDS), starts.size()).stream()
                 .map(start -> start.command() + "   # seed " + start.seed() + ", shard " + start.shard())
                 .toList();
+        Markup totals = Page.facts("Totals", facts);
         return Markup.of(
-                "<section class=\"run\" id=\"tried\"><h2>What was tried</h2>{}{}</section>",
-                Page.facts("Totals", facts),
-                block(commands));
+                "<section class=\"run\" id=\"tried\"><h2>What was tried</h2>{}{}</section>", totals, block(commands));
     }
 
     private Markup situations() {
@@ -202,13 +204,9 @@ public record SearchPage(SearchRecord search, Path home) {
         if (!coverage.families().isEmpty()) {
             coverage.workloads().forEach(name -> rows.put(name, coverage.met().getOrDefault(name, Map.of())));
         }
-        return table(
-                "pairs",
-                "Workloads against faults",
-                "The number of episodes with a verdict in which the workload met a fault of the family, on a full cluster.",
-                "workload",
-                coverage.families(),
-                rows);
+        String hint =
+                "The number of episodes with a verdict in which the workload met a fault of the family, on a full cluster.";
+        return table("pairs", "Workloads against faults", hint, "workload", coverage.families(), rows);
     }
 
     private Markup steps() {
@@ -217,11 +215,13 @@ public record SearchPage(SearchRecord search, Path home) {
                 .distinct()
                 .sorted()
                 .toList();
+        String all = Formats.count(search.steps().size(), "step");
+        String hint =
+                "The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.";
         return table(
                 "steps",
-                "Crash points: " + search.struck() + " of "
-                        + Formats.count(search.steps().size(), "step") + " struck",
-                "The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.",
+                "Crash points: " + search.struck() + " of " + all + " struck",
+                hint,
                 "step",
                 faults,
                 search.steps());
@@ -259,25 +259,9 @@ public record SearchPage(SearchRecord search, Path home) {
                 : Markup.of("<td class=\"n\">{}</td>", Formats.count(episodes));
     }
 
-    private Markup gaps() {
-        return Markup.of(
-                "{}{}",
-                list("Not tried", search.inScope(Entry.Scope::omitted)),
-                list(
-                        "Episodes without a verdict",
-                        search.reasons().stream()
-                                .map(reason -> Formats.count(reason.getValue()) + " × " + reason.getKey())
-                                .toList()));
-    }
-
     private static Markup list(String heading, List<String> items) {
+        Stream<Markup> lines = items.stream().map(item -> Markup.of("<li>{}</li>", Formats.visible(item, 400)));
         return Markup.when(
-                !items.isEmpty(),
-                Markup.of(
-                        "<section><h3>{}</h3><ul>{}</ul></section>",
-                        heading,
-                        items.stream()
-                                .map(item -> Markup.of("<li>{}</li>", Formats.visible(item, 400)))
-                                .toList()));
+                !items.isEmpty(), Markup.of("<section><h3>{}</h3><ul>{}</ul></section>", heading, lines.toList()));
     }
 }

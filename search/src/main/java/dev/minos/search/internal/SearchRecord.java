@@ -253,11 +253,12 @@ public final class SearchRecord {
 
     /** The sentence on the rate of the faults of one invocation. */
     public String faultRate() {
+        double rate = judgedFaults * 60_000.0 / Math.max(1, elapsedMillis);
         return String.format(
                 Locale.ROOT,
                 "%s took effect in episodes with a verdict, %.1f a minute.",
                 count(judgedFaults, "fault"),
-                judgedFaults * 60_000.0 / Math.max(1, elapsedMillis));
+                rate);
     }
 
     /** At how many steps a fault struck in an episode with a verdict. */

@@ -23,7 +23,7 @@ public interface SearchedSystem {
     /** The numbers of nodes to try, the most usual first. */
     List<Integer> sizes();
 
-    /** Whether Minos carries the messages of its nodes, whose names then count from {@code n0} instead of {@code n1}. */
+    /** Returns whether Minos carries the messages of its nodes, whose names then count from {@code n0} instead of {@code n1}. */
     boolean carriesMessages();
 
     Set<Capability> capabilities();
@@ -48,6 +48,10 @@ public interface SearchedSystem {
 
     /** The names of its node options. */
     Set<String> options();
+
+    default boolean takesElectionTimeout() {
+        return options().stream().anyMatch(option -> option.startsWith("election-timeout"));
+    }
 
     /** The shortest election timeout that the store has by default; empty if it is not declared. */
     Optional<Duration> electionTimeout();

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Episodes whose cluster did not recover on an overloaded machine. They are no findings, but the load may hide one, so
- * the first few are kept. Belongs to one thread.
+ * the first few are kept. It belongs to one thread.
  */
 final class Suspects {
     private static final int MAX_KEPT = 3;

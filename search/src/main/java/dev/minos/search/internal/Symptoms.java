@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which failed episodes have one cause. One bug shows with more symptoms in some episodes than in others: a lost
  * write is also a stale read, if it is read before it is overwritten. But a known crash or stall never explains wrong
- * data, and nothing explains a new crash. Belongs to one thread.
+ * data, and nothing explains a new crash. It belongs to one thread.
  */
 final class Symptoms {
     /** A store may be unable to keep a leader with too short an election timeout. */

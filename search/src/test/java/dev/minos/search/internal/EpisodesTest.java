@@ -2,19 +2,31 @@ package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -30,6 +42,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class EpisodesTest {
     private static final Store THREE = new Store(List.of(3), Set.of(Capability.LEADER), List.of());
@@ -122,14 +135,16 @@ final class EpisodesTest {
         SearchRecord earlier = new SearchRecord();
         List<String> none = List.of();
         earlier.add(
-                Entry.of(new Entry.Episode(1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true)),
+                Entry.of(new Entry.Episode(
+                        1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true, none, none, none,
+                        null, null)),
                 Path.of(""));
         Scope scope = scope(THREE, FaultFamily.DELAY, FaultFamily.FAILPOINT, FaultFamily.DAMAGE);
         Episodes episodes = new Episodes(THREE, scope, 1, earlier);
-        ClusterUse use = new ClusterUse(true);
-
-        assertEquals(PlannedEpisode.Kind.MEASURING, episodes.next(2, use).kind());
-        assertEquals(PlannedEpisode.Kind.BURST, episodes.next(3, use).kind());
+        ClusterUse use = new ClusterUse();
+        assertTrue(episodes.next(2, use).isProbe());
+        assertTrue(episodes.next(3, use).author() instanceof Bursts);
+        use = new ClusterUse();
         List<List<String>> single = new ArrayList<>();
         for (int number = 4; number < 64 && single.size() < 4; number++) {
             PlannedEpisode next = episodes.next(number, use);
@@ -144,6 +159,50 @@ final class EpisodesTest {
                         List.of("power", "disk", "clock"),
                         List.of("raft", "membership")),
                 single);
+    }
+
+    @Test
+    void otherJobsGetFaultsDuringTheProbeAndOweNoQuickRecovery() {
+        Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
+        PlannedEpisode probe = episodes.next(1, new ClusterUse());
+        assertTrue(probe.isProbe() && probe.expected().stream().anyMatch(PowerFault.class::isInstance));
+        assertEquals(Duration.ofSeconds(90), probe.fitted().timing().recoverWithin());
+        assertTrue(episodes.next(2, new ClusterUse()).author() instanceof Bursts);
+
+        for (int number = 3; number < 10; number++) {
+            PlannedEpisode next = episodes.next(number, new ClusterUse());
+            assertTrue(!next.isProbe() && next.fitted().breaks());
+            assertEquals(Duration.ofSeconds(90), next.fitted().timing().recoverWithin());
+            assertTrue(next.budget().toSeconds() < 120, next.budget()::toString);
+        }
+    }
+
+    @Test
+    void aProbeThatSawNoFailoverIsRepeatedUntilANewLeaderComes(@TempDir Path run) throws IOException {
+        Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
+        ClusterUse use = new ClusterUse();
+        PlannedEpisode first = episodes.next(1, use);
+        RunResult result = new RunResult(
+                first.fitted(),
+                run,
+                Conclusion.EXPECTED,
+                "",
+                0,
+                List.of(),
+                List.of(),
+                OnlineResult.NONE,
+                Duration.ZERO,
+                LostWrites.NONE,
+                List.of(),
+                new RunConditions(null, List.of()),
+                Cause.NONE,
+                Observations.NONE);
+        assertNull(episodes.ended(use, first, result, RunEvents.read(run), 0));
+
+        Scenario second = episodes.next(2, use).fitted();
+        assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));
+        assertEquals(Trigger.Event.NEW_LEADER, second.triggers().get(0).event());
+        assertEquals(Duration.ofSeconds(90), second.timing().recoverWithin());
     }
 
     private static List<String> families(PlannedEpisode episode) {

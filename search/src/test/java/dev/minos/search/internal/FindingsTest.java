@@ -16,9 +16,10 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.generate.Flow;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.io.IOException;
@@ -72,11 +73,12 @@ final class FindingsTest {
         assertEquals(known, judged(unknown, passed, known).result());
         Entry.Episode entry = judged(unknown, passed)
                 .entry(
-                        Duration.ZERO,
+                        StoreProfile.UNKNOWN,
                         new RunEvents(List.of(), List.of(), Set.of()),
                         new CrashRecord(List.of(), List.of()),
                         null,
-                        "");
+                        "",
+                        null);
         assertEquals(List.of("p"), entry.tested());
     }
 
@@ -108,13 +110,10 @@ final class FindingsTest {
         List<Generator.Part> parts = all.stream()
                 .map(one -> new Generator.Part(one.directory().getFileName().toString(), one.scenario(), 0))
                 .toList();
-        Generator.Episode drawn = new Generator.Episode(1, new Strategy.Draft(Flow.USUAL, List.of()), parts, List.of());
+        Generator.Episode drawn =
+                new Generator.Episode(1, new Strategy.Draft(TrafficProfile.USUAL, List.of()), parts, List.of());
         PlannedEpisode next = new PlannedEpisode(
-                PlannedEpisode.Kind.SCHEDULED,
-                null,
-                drawn,
-                all.stream().map(RunResult::scenario).toList(),
-                List.of());
+                null, drawn, all.stream().map(RunResult::scenario).toList(), List.of(), Duration.ZERO);
         return EpisodeResult.of(next, all, symptoms -> !symptoms.get(0).key().startsWith("known"));
     }
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.Choices;
-import dev.minos.scenario.internal.generate.Flow;
-import dev.minos.scenario.internal.generate.Stage;
+import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.RunEvents;
 import java.io.IOException;
@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 final class SchedulerTest {
     private record Fixed(double share, long millis) implements Strategy {
         @Override
-        public double share(Stage stage) {
+        public double share(DrawContext context) {
             return share;
         }
 
         @Override
-        public Draft draw(Stage stage) {
-            return new Draft(Flow.USUAL, List.of());
+        public Draft draw(DrawContext context) {
+            return new Draft(TrafficProfile.USUAL, List.of());
         }
     }
 
@@ -51,7 +51,7 @@ final class SchedulerTest {
             scheduler.ended(
                     author,
                     new Strategy.Outcome(
-                            new Strategy.Draft(Flow.USUAL, List.of()),
+                            new Strategy.Draft(TrafficProfile.USUAL, List.of()),
                             ANY,
                             Path.of(""),
                             new RunEvents(List.of(), List.of(), Set.of()),

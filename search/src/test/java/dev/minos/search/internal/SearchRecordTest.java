@@ -32,7 +32,12 @@ final class SearchRecordTest {
                     "",
                     0,
                     false,
-                    false);
+                    false,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    null,
+                    null);
             search.add(Entry.of(episode), Path.of(""));
         }
         return search;
@@ -60,7 +65,12 @@ final class SearchRecordTest {
                 "",
                 0,
                 measuring,
-                List.of(plan).contains("0s +1s kill leader"));
+                List.of(plan).contains("0s +1s kill leader"),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                null);
         for (int i = 0; i < times; i++) {
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -93,7 +103,8 @@ final class SearchRecordTest {
                             none,
                             none,
                             none,
-                            time)),
+                            time,
+                            null)),
                     Path.of(""));
         }
         assertEquals("5 faults took effect in episodes with a verdict, 2.5 a minute.", search.faultRate());

@@ -12,14 +12,13 @@ import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
-import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
@@ -42,7 +41,7 @@ final class GeneratorTest {
         for (int number = 1; number <= 10; number++) {
             ClusterSettings cluster = generator.cluster(number);
             Scenario scenario = generator
-                    .draw(number, cluster, speed(failover, 1_000), combinations::draw)
+                    .draw(number, cluster, profile(failover, 1_000), combinations::draw)
                     .scenario();
             String text = ScenarioYaml.text(scenario);
 
@@ -61,9 +60,8 @@ final class GeneratorTest {
         return combinations;
     }
 
-    private static Generator.Speed speed(long election, long restart) {
-        Duration time = Duration.ofMillis(election);
-        return new Generator.Speed(time, time, time, Duration.ofMillis(restart), MARGIN, true);
+    private static StoreProfile profile(long election, long restart) {
+        return StoreProfile.assumed(election, restart, MARGIN.toMillis());
     }
 
     @Property(tries = 20)
@@ -75,9 +73,9 @@ final class GeneratorTest {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
         for (int number = 1; number <= 4; number++) {
-            ClusterSettings cluster = generator.cluster(number, 0, speed(election, 1_000), Wish.ANY);
+            ClusterSettings cluster = generator.cluster(number, 0, profile(election, 1_000), ClusterRequirements.ANY);
             Scenario scenario = generator
-                    .draw(number, cluster, speed(election, 1_000), new Chains()::draw)
+                    .draw(number, cluster, profile(election, 1_000), new Chains()::draw)
                     .scenario();
             String text = ScenarioYaml.text(scenario);
 
@@ -116,7 +114,7 @@ final class GeneratorTest {
         Set<String> atServices = new HashSet<>();
         for (int number = 1; number <= 80; number++) {
             Scenario scenario = generator
-                    .draw(number, plain, speed(40_000, 1_000), combinations::draw)
+                    .draw(number, plain, profile(40_000, 1_000), combinations::draw)
                     .scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
             for (Plan.Step step : scenario.plan().steps()) {
@@ -131,20 +129,6 @@ final class GeneratorTest {
     }
 
     @Test
-    void aMeasurementCanWaitForANewLeaderAndOwesNoServiceMeanwhile() {
-        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
-        ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
-        Generator.Wait wait = new Generator.Wait(Generator.LONGEST_FAILOVER, true, Duration.ZERO);
-
-        Scenario scenario =
-                Objects.requireNonNull(generator.measuring(1, plain, 0, wait)).scenario();
-
-        assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
-        assertEquals(Trigger.Event.NEW_LEADER, scenario.triggers().get(0).event());
-        assertEquals(Duration.ofSeconds(90), scenario.timing().recoverWithin());
-    }
-
-    @Test
     void chainsUseOnlyTheFamiliesThatAreAllowed() {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).withFaults(FaultFamily.PAUSE.templates()), 1);
@@ -152,7 +136,7 @@ final class GeneratorTest {
         for (int number = 1; number <= 20; number++) {
             assertEquals(
                     Set.of("pause"),
-                    Set.copyOf(verbs(generator.draw(number, plain, speed(200, 500), new Chains()::draw))));
+                    Set.copyOf(verbs(generator.draw(number, plain, profile(200, 500), new Chains()::draw))));
         }
     }
 
@@ -161,7 +145,7 @@ final class GeneratorTest {
         Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
         int shortest = Integer.MAX_VALUE;
         for (int number = 1; number <= 100; number++) {
-            ClusterSettings cluster = generator.cluster(number, 75, speed(100, 100), Wish.ANY);
+            ClusterSettings cluster = generator.cluster(number, 75, profile(100, 100), ClusterRequirements.ANY);
             shortest = Math.min(shortest, Integer.parseInt(cluster.options().getOrDefault("snapshot-every", "10000")));
         }
 
@@ -199,7 +183,7 @@ final class GeneratorTest {
         ClusterSettings cluster = generator.cluster(1);
         for (int number = 1; number <= 600; number++) {
             cluster = number % 6 == 0 ? generator.cluster(number) : cluster;
-            Generator.Episode episode = generator.draw(number, cluster, speed(1_200, 1_000), combinations::draw);
+            Generator.Episode episode = generator.draw(number, cluster, profile(1_200, 1_000), combinations::draw);
             episode.parts().forEach(part -> workloads.add(part.workload()));
             episode.scenario().triggers().forEach(trigger -> events.add(trigger.event()));
             List<String> drawn = episode.scenario().plan().steps().stream()

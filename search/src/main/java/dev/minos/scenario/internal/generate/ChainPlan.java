@@ -8,6 +8,9 @@ import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.ShortChain.Aid;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -57,18 +60,18 @@ final class ChainPlan {
     private final long restart;
     private final List<Plan.Step> steps = new ArrayList<>();
 
-    /** Of every link, or 0. It leaves time to strike between a message and its effect. */
+    /** Every link has this delay, which leaves time to strike between a message and its effect. */
     private final long delay;
 
     private final double leaderShare;
     private final double isolationShare;
     private final double restartShare;
-    /** Of the steps at which a second node has a bad link, so that the election fails or is contested. */
+    /** A second node has a bad link at this share of the steps, so that the election fails or is contested. */
     private final double contestShare;
-    /** Of the new leaders that get no time to serve. */
+    /** This share of the new leaders gets no time to serve. */
     private final double hasteShare;
 
-    /** What the steps so far are expected to take. */
+    /** The steps so far are expected to take this long. */
     private long length;
     /** Whether the last step has left a node that must start. */
     private boolean wasDown;
@@ -101,44 +104,41 @@ final class ChainPlan {
         CRASHED_FOLLOWERS
     }
 
-    ChainPlan(Stage stage) {
-        ClusterSettings cluster = stage.cluster();
-        choices = stage.choices();
-        List<FaultTemplate> supported = stage.faults();
-        List<FaultTemplate> quick =
-                supported.stream().filter(fault -> !fault.effect().restarts()).toList();
+    ChainPlan(DrawContext context) {
+        ClusterSettings cluster = context.cluster();
+        choices = context.choices();
+        List<FaultTemplate> quick = context.faults(fault -> !fault.effect().restarts());
+        double restarting = (1 + context.profile().ease()) / 2;
         // A restart takes as long as several elections, and longer still under a clock that can be set.
         boolean restarts = cluster.needs().contains(Need.DISK)
                 || quick.stream().noneMatch(ChainPlan::suits)
-                || (!cluster.needs().contains(Need.CLOCK)
-                        && !choices.leastTried(
-                                "chain quick",
-                                List.of(true, false),
-                                stage.speed().isLight() ? 1 : 0.5));
-        possible = restarts ? supported : quick;
+                || (!cluster.needs().contains(Need.CLOCK) && !choices.either("chain quick", restarting));
+        possible = restarts ? context.faults() : quick;
         deafening = all(Shape.TO_NODE, FaultKind.CUT);
         crashing = all(Shape.NODE, FaultKind.KILL, FaultKind.UNSYNC_DROP);
-        seesElections = stage.repertoire().reportsLeader();
+        seesElections = context.repertoire().reportsLeader();
         snapshotsOften = cluster.snapshotsOften();
         nodes = cluster.nodes();
-        election = stage.speed().inChains().toMillis() * (cluster.isRelaxed() ? 2 : 1);
-        restart = stage.speed().restart().toMillis();
+        election = (context.profile().election() + context.profile().slack()) * (cluster.isRelaxed() ? 2 : 1);
+        restart = context.profile().restart();
         // Over slow links a log always has a tail, and a node seldom has nothing but its snapshot.
-        double fast = snapshotsOften ? 1 : cluster.isRelaxed() ? 0.8 : 0.2;
+        double fast = snapshotsOften ? 1 : cluster.isRelaxed() ? Decay.SLIGHT : Decay.STRONG;
         boolean isSlow = !(cluster.isRelaxed() && cluster.needs().contains(Need.CLOCK))
                 && has(Shape.ALL_LINKS, FaultKind.SLOW)
-                && choices.leastTried("chain slow " + fast, List.of(true, false), fast);
-        delay = isSlow ? choices.between(19, Math.max(30, election * 0.12)) : 0;
-        leaderShare = cluster.isRelaxed() ? 0.9 : choices.leastTried("chain leaders", List.of(0.4, 0.9), 0.9);
-        isolationShare = choices.leastTried("chain isolation", List.of(0.9, 0.4), 0.7);
-        restartShare = choices.any(List.of(0.15, 0.5)) * Math.min(1, 4.0 * election / Math.max(1, restart));
-        contestShare = choices.leastTried("chain contests", List.of(0.03, 0.35), 0.5);
+                && choices.either("chain slow " + fast, fast);
+        delay = isSlow ? choices.between(19, Math.min(Millis.MOST_CHAIN_DELAY, Math.max(30, election / 8.0))) : 0;
+        leaderShare = cluster.isRelaxed()
+                ? Chance.STRIKE_LEADER
+                : choices.leastTried("chain leaders", Chance.STRIKE_NEW_LEADER, Decay.SLIGHT);
+        isolationShare = choices.leastTried("chain isolation", Chance.ISOLATION, Decay.SLIGHT);
+        restartShare = choices.any(Chance.RESTART_IN_CHAIN) * Math.min(1, 4.0 * election / Math.max(1, restart));
+        contestShare = choices.leastTried("chain contests", Chance.CONTEST, Decay.HALF);
         hasteShare = cluster.isRelaxed()
-                ? 0.15
-                : choices.leastTried("chain haste", isSlow ? List.of(0.9, 0.6) : List.of(0.3, 0.6), 0.6);
+                ? Chance.HASTE_IF_RELAXED
+                : choices.leastTried("chain haste", isSlow ? Chance.HASTE_IF_SLOW : Chance.HASTE, Decay.MILD);
     }
 
-    /** Whether a fault can be a link of a chain. One that waits for its node cannot. */
+    /** Returns whether a fault can be a link of a chain. One that waits for its node cannot. */
     static boolean suits(FaultTemplate fault) {
         return WEIGHTS.containsKey(FaultFamily.of(fault))
                 && fault.effect() != Effect.DEGRADES
@@ -192,7 +192,9 @@ final class ChainPlan {
         for (long left = choices.between(3, 7); left > 0; left--) {
             // What a leader has committed without this node shows only after the next election.
             left += left == 1 && start.roles() == Roles.ELECTED && !node.equals(Alias.IT) ? 1 : 0;
-            FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(0.5) ? any(deafening) : fault();
+            FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(Chance.DEAFEN_CANDIDATE)
+                    ? choices.any(deafening)
+                    : fault();
             boolean deposes = (start.roles() == Roles.UNKNOWN || node.equals(Alias.IT))
                     && fault.effect().leavesQuorum()
                     // A leader that only hears nothing may go on sending heartbeats.
@@ -202,7 +204,7 @@ final class ChainPlan {
                 String second = other(node);
                 start = step(start, aim(fault, node), badLink(second), after(elections(1.3, 3), Roles.UNKNOWN));
                 wasDown = fault.effect().restarts();
-                node = choices.chance(0.7) ? second : other(second);
+                node = choices.chance(Chance.STRIKE_CONTESTER) ? second : other(second);
                 continue;
             }
             boolean restarts = fault.effect() == Effect.REMOVES && !crashing.isEmpty() && choices.chance(restartShare);
@@ -235,7 +237,7 @@ final class ChainPlan {
                 muting.isEmpty() || !has(Shape.TO_NODE, FaultKind.RAMP) || election > LONGEST_RAMPED_ELECTION;
             case CRASHED_FOLLOWERS -> crashing.isEmpty() || restart > 12 * election;
         });
-        return switch (choices.leastTried("chain opening", openings, 0.7)) {
+        return switch (choices.leastTried("chain opening", openings, Decay.SLIGHT)) {
             case NONE -> start;
             case LAGGARD -> {
                 String away = other(Alias.IT);
@@ -244,34 +246,32 @@ final class ChainPlan {
                 yield step(start, aim(fault, away), null, after(elections(0.4, 3) + standstill(fault), Roles.LEADER));
             }
             case DEAF_LEADER ->
-                step(start, aim(any(deafening), Alias.IT), null, after(elections(0.2, 0.9), Roles.LEADER));
+                step(start, aim(choices.any(deafening), Alias.IT), null, after(elections(0.2, 0.9), Roles.LEADER));
             case CRASHED_FOLLOWERS -> {
-                FaultTemplate fault = any(Choices.preferring(crashing, one -> one.kind() == FaultKind.UNSYNC_DROP));
+                FaultTemplate fault =
+                        choices.any(Choices.preferring(crashing, one -> one.kind() == FaultKind.UNSYNC_DROP));
                 wasDown = true;
-                yield step(
-                        start,
-                        aim(fault, "others"),
-                        null,
-                        after(elections(0.2, 0.6) + standstill(fault), Roles.LEADER));
+                Start next = after(elections(0.2, 0.6) + standstill(fault), Roles.LEADER);
+                yield step(start, aim(fault, "others"), null, next);
             }
             case LATE_REPLIES -> {
                 long late = elections(2.5, 4) + 4 * delay;
                 long rise = late * 3 / 2;
                 length += rise + late;
                 steps.add(start.when().inject(Fault.parse("ramp all>it " + late + "ms over " + rise + "ms"), 1));
-                steps.add(When.with(rise).inject(aim(any(muting), Alias.IT), late));
+                steps.add(When.with(rise).inject(aim(choices.any(muting), Alias.IT), late));
                 yield new Start(new When(Plan.Start.THEN, 0, start.when().trigger()), 0, Roles.LEADER);
             }
         };
     }
 
     private String target(Roles roles) {
-        if (roles == Roles.CANDIDATE
-                || choices.chance(roles == Roles.UNKNOWN ? 0.4 : roles == Roles.LEADER ? 0.9 : leaderShare)) {
+        double ofLeader = roles == Roles.LEADER ? Chance.STRIKE_LEADER : leaderShare;
+        if (roles == Roles.CANDIDATE || choices.chance(roles == Roles.UNKNOWN ? Chance.SAME_NODE_IN_CHAIN : ofLeader)) {
             return Alias.IT;
         }
         // Without the voter, the new leader depends on the old one, whose log has a tail that no other node has.
-        return roles == Roles.ELECTED ? Alias.other(choices.chance(0.8) ? 2 : 1) : other(Alias.IT);
+        return roles == Roles.ELECTED ? Alias.other(choices.chance(Chance.STRIKE_VOTER) ? 2 : 1) : other(Alias.IT);
     }
 
     private String other(String node) {
@@ -295,50 +295,38 @@ final class ChainPlan {
         return !all(shape, kind).isEmpty();
     }
 
-    private FaultTemplate any(List<FaultTemplate> faults) {
-        return choices.any(faults);
-    }
-
     private FaultTemplate fault() {
         List<FaultTemplate> suitable =
                 possible.stream().filter(ChainPlan::suits).toList();
         // In a larger cluster, one node that is cut off leaves the others a spare.
-        List<FaultTemplate> cut = nodes >= 5 && choices.chance(0.7)
+        List<FaultTemplate> cut = nodes >= 5 && choices.chance(Chance.CUT_OFF_PAIR)
                 ? all(Shape.PAIR, FaultKind.PARTITION)
                 : all(Shape.NODE, FaultKind.ISOLATE);
         if (!cut.isEmpty() && choices.chance(isolationShare)) {
-            return any(cut);
+            return choices.any(cut);
         }
-        FaultFamily family = choices.leastTried(
-                "chain family",
-                suitable.stream().map(FaultFamily::of).distinct().toList(),
-                FaultFamily::text,
-                one -> WEIGHTS.getOrDefault(one, 1.0));
-        return choices.leastTried(
-                "chain fault",
-                suitable.stream().filter(family.templates()::contains).toList(),
-                FaultTemplate::text,
-                FaultTemplate::weight);
+        FaultFamily family = choices.family("chain family", suitable, one -> WEIGHTS.getOrDefault(one, 1.0));
+        return choices.fault("chain fault", family.among(suitable), any -> 1);
     }
 
     /** The node hears the others late or not at all. */
     private Fault badLink(String node) {
-        return has(Shape.TO_NODE, FaultKind.SLOW) && choices.chance(0.3)
+        return has(Shape.TO_NODE, FaultKind.SLOW) && choices.chance(Chance.SLOW_CONTESTER)
                 ? Fault.parse("slow all>" + node + " " + elections(0.3, 1.2) + "ms")
-                : aim(any(deafening), node);
+                : aim(choices.any(deafening), node);
     }
 
     /** Restarts a node at once, mostly a voter. It must remember what it has promised to the node that is now away. */
     private Fault restart(String away) {
-        String node = !away.equals(Alias.other(2)) && choices.chance(0.6) ? Alias.other(2) : other("");
-        return aim(any(crashing), node);
+        String node = !away.equals(Alias.other(2)) && choices.chance(Chance.RESTART_VOTER) ? Alias.other(2) : other("");
+        return aim(choices.any(crashing), node);
     }
 
     /** A wrong clock matters when its node must decide alone whether a lease has ended. */
     private @Nullable Fault clock(String away) {
         List<FaultTemplate> jump = FaultFamily.CLOCK.templates().subList(0, 1);
-        return possible.containsAll(jump) && choices.chance(0.6)
-                ? aim(any(jump), choices.chance(0.8) ? away : other(away))
+        return possible.containsAll(jump) && choices.chance(Chance.CLOCK_JUMP)
+                ? aim(choices.any(jump), choices.chance(Chance.CLOCK_OF_ABSENT) ? away : other(away))
                 : null;
     }
 
@@ -373,23 +361,24 @@ final class ChainPlan {
     private Start next(FaultTemplate fault, boolean deposes, long wait, Roles roles) {
         // If the node that is struck was not the leader, no election need follow.
         boolean mayElect = deposes && roles != Roles.UNKNOWN;
-        if (!mayElect || choices.chance(0.08)) {
+        if (!mayElect || choices.chance(Chance.IGNORE_ELECTION)) {
             // From a few round trips, which interrupts a catch-up, to several elections.
             boolean leavesQuorum = fault.effect().leavesQuorum();
-            if (!deposes && leavesQuorum && roles == Roles.ELECTED && choices.chance(0.4 + hasteShare / 2)) {
+            boolean repairs = !deposes && leavesQuorum && roles == Roles.ELECTED;
+            if (repairs && choices.chance(Chance.INTERRUPT_REPAIR + hasteShare / 2)) {
                 // The leader now depends on the node that has returned, and is in the middle of repairing its log.
-                return seesElections && choices.chance(0.8)
+                return seesElections && choices.chance(Chance.REPAIR_AT_WRITE)
                         ? onWrite(delay + 8 + standstill(fault), wait)
                         : after(choices.between(8, 20.0 + 5 * delay) + standstill(fault), Roles.LEADER);
             }
             Start timed = after(
                     elections(roles == Roles.UNKNOWN ? 1.2 : 0.4, leavesQuorum ? 2.5 : 1.5)
-                            + (choices.chance(0.5) ? wait : 0)
+                            + (choices.chance(Chance.AWAIT_RESTART) ? wait : 0)
                             + standstill(fault),
                     !deposes && leavesQuorum && roles != Roles.UNKNOWN ? Roles.LEADER : Roles.UNKNOWN);
             // A node that returns with a higher term may have ended the leadership.
             long limit = 4 * election + 2 * wait;
-            return leavesQuorum && !mayElect && choices.chance(0.75) && fault.shape() == Shape.NODE
+            return leavesQuorum && !mayElect && choices.chance(Chance.AWAIT_LEADER) && fault.shape() == Shape.NODE
                     ? new Start(timed.when().on(Event.LEADER, 0, limit), timed.longest() + limit, Roles.LEADER)
                     : timed;
         }
@@ -399,18 +388,21 @@ final class ChainPlan {
             length += time + LEAST_MILLIS;
             return new Start(When.instead(time).on(Event.LEADER, 0, limit), time + limit, Roles.ELECTED);
         }
-        if (delay > 0 && choices.chance(0.4 * hasteShare)) {
+        if (delay > 0 && choices.chance(Chance.AT_FIRST_COMMIT * hasteShare)) {
             // The new leader has made its first decision, and no other node knows of it yet.
             long drained = delay + 25 + standstill(fault);
             length += election + 6 * delay + wait / 2 + standstill(fault);
             return new Start(When.instead(drained).on(Event.COMMIT, 0, limit), drained + limit, Roles.ELECTED);
         }
-        boolean strikesCandidate =
-                !deafening.isEmpty() && choices.chance(delay > 0 ? 0.12 : 0.03) && fault.kind() == FaultKind.ISOLATE;
+        boolean strikesCandidate = !deafening.isEmpty()
+                && choices.chance(delay > 0 ? Chance.CANDIDATE_IF_SLOW : Chance.CANDIDATE)
+                && fault.kind() == FaultKind.ISOLATE;
         // Before its first entry has left, while its first entries are replicated, or after it has served.
         long after = !strikesCandidate && !choices.chance(hasteShare)
                 ? choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + 1.5 * election)
-                : strikesCandidate || choices.chance(0.7) ? 0 : choices.between(3.0 + 1.5 * delay, 10.0 + 5 * delay);
+                : strikesCandidate || choices.chance(Chance.BEFORE_FIRST_ENTRY)
+                        ? 0
+                        : choices.between(3.0 + 1.5 * delay, 10.0 + 5 * delay);
         length += election + 4 * delay + after + wait / 2 + standstill(fault);
         When when = When.instead(0).on(strikesCandidate ? Event.ELECTION : Event.NEW_LEADER, after, limit);
         return new Start(when, limit + after, strikesCandidate ? Roles.CANDIDATE : Roles.ELECTED);

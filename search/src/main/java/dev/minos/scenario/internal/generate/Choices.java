@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Random choices that prefer what has been tried least for its weight. Independent draws would repeat some options many
- * times before they reach others, and a search has only dozens of episodes a minute. Belongs to one thread.
+ * times before they reach others, and a search has only dozens of episodes a minute. It belongs to one thread.
  */
 public final class Choices {
     private final Map<String, Long> counts = new HashMap<>();
@@ -62,8 +62,22 @@ public final class Choices {
         return leastTried(subject, options, String::valueOf, option -> Math.pow(ratio, options.indexOf(option)));
     }
 
+    FaultTemplate fault(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {
+        return leastTried(
+                subject, faults, FaultTemplate::text, one -> one.weight() * weight.applyAsDouble(FaultFamily.of(one)));
+    }
+
+    FaultFamily family(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {
+        return leastTried(subject, FaultFamily.of(faults), FaultFamily::text, weight);
+    }
+
     public <T> T any(List<T> options) {
         return options.get(random.nextInt(options.size()));
+    }
+
+    /** Returns false so many times as often as true. */
+    boolean either(String subject, double ratio) {
+        return leastTried(subject, List.of(true, false), ratio);
     }
 
     public boolean chance(double probability) {

@@ -2,6 +2,9 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +29,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
      * @param nodes 0 for any number
      * @param needs null for any
      */
-    public record Wish(int nodes, @Nullable Set<Need> needs, Snapshots snapshots) {
-        public static final Wish ANY = new Wish(0, null, Snapshots.ANY);
+    public record ClusterRequirements(int nodes, @Nullable Set<Need> needs, Snapshots snapshots) {
+        public static final ClusterRequirements ANY = new ClusterRequirements(0, null, Snapshots.ANY);
     }
 
     public enum Snapshots {
@@ -45,32 +48,40 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         return new ClusterSettings(repertoire.sizes().get(0), Map.of(), Set.of());
     }
 
-    /** @param shortestTimeout of elections, in milliseconds; 0 for the store's own */
+    /** The first cluster has the store's own settings, and disks that can fail if the search has faults for them. */
+    public static ClusterSettings first(Repertoire repertoire) {
+        Need need = repertoire.carriesMessages() ? Need.PACKETS : Need.DISK;
+        boolean isUsed =
+                repertoire.faults().stream().anyMatch(fault -> fault.needs().contains(need));
+        return new ClusterSettings(repertoire.sizes().get(0), Map.of(), isUsed ? Set.of(need) : Set.of());
+    }
+
+    /** @param shortest of elections, in milliseconds; 0 for the store's own */
     static ClusterSettings draw(
-            Repertoire repertoire, Choices choices, long shortestTimeout, Generator.Speed speed, Wish asked) {
+            Repertoire repertoire, Choices choices, long shortest, StoreProfile profile, ClusterRequirements asked) {
         List<Integer> sizes = repertoire.sizes().stream()
                 .filter(size -> repertoire.faults().stream().anyMatch(fault -> fault.leastNodes() <= size))
                 .toList();
         // Until the store has borne a very short timeout, a cluster would use up the turn of disks or clocks.
-        boolean isUntried = shortestTimeout > 0
-                && 2 * shortestTimeout < QUICK_ELECTION_MILLIS
-                && speed.election().toMillis() >= QUICK_ELECTION_MILLIS
+        boolean isUntried = shortest > 0
+                && 2 * shortest < QUICK_ELECTION_MILLIS
+                && profile.election() >= QUICK_ELECTION_MILLIS
                 && repertoire.removal() != null;
-        Wish wish = isUntried ? Wish.ANY : asked;
-        Set<Need> needs = isUntried ? Set.of() : needs(repertoire, choices, speed, wish);
+        ClusterRequirements required = isUntried ? ClusterRequirements.ANY : asked;
+        Set<Need> needs = isUntried ? Set.of() : needs(repertoire, choices, profile, required);
         int nodes = choices.leastTried(
                 needs.contains(Need.DISK) ? "nodes with disks" : "nodes",
                 Choices.preferring(
-                        Choices.preferring(sizes.isEmpty() ? repertoire.sizes() : sizes, size -> size == wish.nodes()),
+                        Choices.preferring(
+                                sizes.isEmpty() ? repertoire.sizes() : sizes, size -> size == required.nodes()),
                         size -> size > 1),
                 String::valueOf,
-                size -> size.equals(repertoire.sizes().get(0)) ? 1 : 0.12);
+                size -> size.equals(repertoire.sizes().get(0)) ? 1 : Share.OTHER_SIZES);
         // A deposed leader believes in its lease for a part of the timeout. In a very short one, no request completes.
-        boolean isRelaxed = shortestTimeout > 0
-                && speed.election().toMillis() < QUICK_ELECTION_MILLIS
-                && (needs.contains(Need.CLOCK)
-                        || (needs.isEmpty() && !choices.leastTried("hurried", List.of(true, false), 0.25)));
-        long electionTimeout = isRelaxed ? 2 * shortestTimeout : shortestTimeout;
+        boolean isRelaxed = shortest > 0
+                && profile.election() < QUICK_ELECTION_MILLIS
+                && (needs.contains(Need.CLOCK) || (needs.isEmpty() && !choices.either("hurried", Decay.STRONG)));
+        long electionTimeout = isRelaxed ? 2 * shortest : shortest;
         Map<String, String> options = new TreeMap<>();
         if (electionTimeout > 0 && repertoire.options().contains("election-timeout")) {
             options.put("election-timeout", electionTimeout + "ms.." + 2 * electionTimeout + "ms");
@@ -78,25 +89,25 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             options.put("election-timeout-ms", String.valueOf(electionTimeout));
             options.put("heartbeat-ms", String.valueOf(electionTimeout / 6));
         }
-        if (repertoire.options().contains("snapshot-every") && wish.snapshots() != Snapshots.AS_SHIPPED) {
+        if (repertoire.options().contains("snapshot-every") && required.snapshots() != Snapshots.AS_SHIPPED) {
             // Frequent snapshots test their transfer, but they also repair a replica that has gone wrong.
-            boolean isLight = speed.isLight() || isUntried;
+            boolean isExtreme = isUntried || choices.chance(profile.ease());
             // Minos' own nodes, which are the ones with failpoints, refuse a shorter interval than 10.
             String least = repertoire.options().contains("failpoints") ? "10" : "3";
             List<String> intervals = Choices.preferring(
-                    isLight ? List.of("10000", least, DEFAULT, "20") : List.of("30", DEFAULT, "10", "300"),
+                    isExtreme ? List.of("10000", least, DEFAULT, "20") : List.of("30", DEFAULT, "10", "300"),
                     // With the shortest, a node on a FUSE disk does little but take snapshots.
-                    one -> wish.snapshots() == Snapshots.ANY
+                    one -> required.snapshots() == Snapshots.ANY
                             ? !(needs.contains(Need.DISK) && one.equals(least))
                             : isFrequent(one) && !one.equals(least));
             String every = choices.leastTried(
-                    "snapshot-every" + (isLight ? " with " + needs : ""), intervals, isLight ? 0.5 : 0.7);
+                    "snapshot-every with " + needs, intervals, isExtreme ? Decay.HALF : Decay.SLIGHT);
             options.put("snapshot-every", every);
             // Only whole segments of a log are dropped.
             options.put("segment-bytes", every.equals(DEFAULT) ? DEFAULT : "16384");
         }
-        options.put("consistent-reads", choices.leastTried("consistent-reads", List.of(DEFAULT, "log"), 0.1));
-        options.put("groups", choices.leastTried("groups", List.of(DEFAULT, "3"), 0.05));
+        options.put("consistent-reads", choices.leastTried("consistent-reads", List.of(DEFAULT, "log"), Decay.RARE));
+        options.put("groups", choices.leastTried("groups", List.of(DEFAULT, "3"), Decay.RARE));
         // Failpoints are reached through the ports of proxies.
         options.put("failpoints", needs.contains(Need.PACKETS) ? DEFAULT : "true");
         options.keySet().retainAll(repertoire.options());
@@ -105,7 +116,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
     }
 
     /** Disks and clocks that can fail make nodes slower, so not every cluster has them. */
-    private static Set<Need> needs(Repertoire repertoire, Choices choices, Generator.Speed speed, Wish wish) {
+    private static Set<Need> needs(
+            Repertoire repertoire, Choices choices, StoreProfile profile, ClusterRequirements required) {
         if (repertoire.carriesMessages()) {
             // Losing and reordering their messages costs nothing.
             return Set.of(Need.PACKETS);
@@ -113,8 +125,9 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         Set<Need> used = repertoire.faults().stream()
                 .flatMap(fault -> fault.needs().stream())
                 .collect(Collectors.toUnmodifiableSet());
-        if (speed.isSlow()) {
-            // There will be too few clusters to take turns.
+        if (choices.chance(
+                Math.pow((double) (profile.restart() + profile.failover()) / Millis.LEAST_CLUSTER_LIFE, 3))) {
+            // The more a fault costs, the fewer clusters there are to take turns.
             return used;
         }
         List<List<Need>> possible = Stream.of(
@@ -123,22 +136,22 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                 .filter(needs -> repertoire.faults().stream().anyMatch(fault -> needs.containsAll(fault.needs())))
                 .distinct()
                 .toList();
-        // Restarts cost a light store many elections. Any other has so few clusters that disks must come early.
-        double equipped = speed.isLight() ? 0.25 : 1;
+        // A store with costly restarts gets few clusters, so disks must come early.
+        double equipped = Math.max(Share.DISKS_OR_CLOCKS, 1 - profile.ease());
         return possible.isEmpty()
                 ? Set.of()
                 : Set.copyOf(choices.leastTried(
                         "means",
-                        Choices.preferring(possible, needs -> Set.copyOf(needs).equals(wish.needs())),
+                        Choices.preferring(possible, needs -> Set.copyOf(needs).equals(required.needs())),
                         String::valueOf,
-                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? 0.15 : equipped));
+                        needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? Share.PACKETS : equipped));
     }
 
-    boolean hasShortenedTimeouts() {
+    public boolean hasShortenedTimeouts() {
         return options.containsKey("election-timeout") || options.containsKey("election-timeout-ms");
     }
 
-    /** Whether a node that is away for a second or two needs a snapshot. */
+    /** Returns whether a node that is away for a second or two needs a snapshot. */
     public boolean snapshotsOften() {
         return isFrequent(options.getOrDefault("snapshot-every", DEFAULT));
     }

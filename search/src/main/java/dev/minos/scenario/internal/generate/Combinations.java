@@ -7,6 +7,10 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import dev.minos.scenario.internal.result.RunEvents;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -60,32 +64,41 @@ public final class Combinations implements Strategy {
 
     /** It is never 0, so that every cluster has something to run. */
     @Override
-    public double share(Stage stage) {
-        return stage.anytimeFaults().isEmpty() ? 0.001 : stage.elects() && Chains.suit(stage) ? 0.1 : 0.3;
+    public double share(DrawContext context) {
+        return context.anytimeFaults().isEmpty()
+                ? Share.LEAST / 10
+                : context.elects() && Chains.suit(context) ? Share.COMBINATIONS_BESIDE_CHAINS : Share.COMBINATIONS;
     }
 
     @Override
-    public Draft draw(Stage stage) {
-        return draw(stage, 1);
+    public Draft draw(DrawContext context) {
+        return draw(context, 1);
     }
 
-    Draft draw(Stage stage, int rounds) {
+    Draft draw(DrawContext context, int rounds) {
         List<Plan.Step> steps = new ArrayList<>();
-        for (int round = 0; round < rounds && !stage.anytimeFaults().isEmpty(); round++) {
-            When start = When.then(round == 0 ? 0 : stage.speed().margin().toMillis());
-            int count = stage.choices().leastTried("steps", List.of(2, 1, 3), 0.75);
-            steps.addAll(new Round(stage).steps(start, count));
+        for (int round = 0;
+                (round < rounds || context.hasRoomAfter(steps))
+                        && !context.anytimeFaults().isEmpty();
+                round++) {
+            // Clients read what one round has left before the next can change it.
+            long margin = context.profile().margin();
+            When start = round < rounds
+                    ? When.then(round == 0 ? 0 : margin)
+                    : context.afterWrites(context.overhang(steps, any -> true), 2 * margin);
+            int count = context.choices().leastTried("steps", List.of(2, 1, 3), Decay.SLIGHT);
+            steps.addAll(new Round(context).steps(start, count));
         }
-        return new Draft(Flow.USUAL, steps);
+        return new Draft(TrafficProfile.USUAL, steps);
     }
 
     /** After more than two faults, it is unknown which one has caused a line. */
     @Override
     public void learn(Outcome any) {
         if (any.events().strikes().size() <= 2) {
-            any.events()
-                    .strikes()
-                    .forEach(strike -> sawAfter(strike.verb(), any.events().templates()));
+            for (RunEvents.Strike strike : any.events().strikes()) {
+                sawAfter(strike.verb(), any.events().templates());
+            }
         }
     }
 
@@ -110,29 +123,28 @@ public final class Combinations implements Strategy {
 
     /** Draws one combination. */
     private final class Round {
-        private final Stage stage;
+        private final DrawContext context;
         private final Repertoire repertoire;
         private final Choices choices;
         private final List<String> nodes;
         private final long failover;
         private final long scale;
-        private final boolean hasBusiest;
+
         private final List<Plan.Step> steps = new ArrayList<>();
         private final List<FaultTemplate> drawn = new ArrayList<>();
         private long length;
 
-        Round(Stage stage) {
-            this.stage = stage;
-            repertoire = stage.repertoire();
-            choices = stage.choices();
-            nodes = stage.nodes();
-            failover = stage.failover();
-            scale = stage.scale();
-            hasBusiest = stage.aimsAtBusiest();
+        Round(DrawContext context) {
+            this.context = context;
+            repertoire = context.repertoire();
+            choices = context.choices();
+            nodes = context.nodes();
+            failover = context.failover();
+            scale = context.scale();
         }
 
         List<Plan.Step> steps(When start, int count) {
-            FaultTemplate background = choices.chance(0.35) ? background() : null;
+            FaultTemplate background = choices.chance(Chance.BACKGROUND) ? background() : null;
             Relation next = count == 1 ? null : relation();
             FaultTemplate first = fault(next == Relation.TRIGGERED ? Round::causesEvents : any -> true);
             Step step = add(start, first, firstNode(first), next);
@@ -143,19 +155,17 @@ public final class Combinations implements Strategy {
             }
             if (background != null && !drawn.contains(background)) {
                 steps.set(0, When.with(200).move(steps.get(0)));
-                steps.add(0, start.inject(stage.aim(background, choices.any(nodes)), length + 400));
+                steps.add(0, start.inject(context.aim(background, choices.any(nodes)), length + 400));
             }
             return steps;
         }
 
         private Relation relation() {
-            return choices.leastTried("relation", List.of(Relation.values()), 0.75);
+            return choices.leastTried("relation", List.of(Relation.values()), Decay.SLIGHT);
         }
 
         private @Nullable FaultTemplate background() {
-            List<FaultTemplate> degrading = stage.anytimeFaults().stream()
-                    .filter(fault -> fault.effect() == Effect.DEGRADES)
-                    .toList();
+            List<FaultTemplate> degrading = context.anytimeFaults(fault -> fault.effect() == Effect.DEGRADES);
             return degrading.isEmpty() ? null : leastTried("background", degrading);
         }
 
@@ -169,49 +179,41 @@ public final class Combinations implements Strategy {
 
         /** A node that loses data while another one has lost data or is removed can destroy the quorum for good. */
         private List<FaultTemplate> survivable() {
-            return stage.anytimeFaults().stream()
-                    .filter(fault -> drawn.stream()
-                            .noneMatch(other -> fault.takesAMember()
-                                    && other.takesAMember()
-                                    && (fault.losesData() || other.losesData())))
-                    .toList();
+            return context.anytimeFaults(fault -> drawn.stream()
+                    .noneMatch(other ->
+                            fault.takesAMember() && other.takesAMember() && (fault.losesData() || other.losesData())));
         }
 
         private FaultTemplate leastTried(String subject, List<FaultTemplate> faults) {
             // Only some clusters have the means for a family, so it weighs more there. Every Maelstrom cluster has
             // them, and there the weight goes only to the background: alone, such faults change no leader.
             int withMeans = repertoire.carriesMessages() && subject.equals("fault") ? 1 : 3;
-            FaultFamily family = choices.leastTried(
-                    subject + " family with "
-                            + stage.cluster().needs().stream().sorted().toList(),
-                    faults.stream().map(FaultFamily::of).distinct().toList(),
-                    FaultFamily::text,
+            List<Need> means = context.cluster().needs().stream().sorted().toList();
+            FaultFamily family = choices.family(
+                    subject + " family with " + means,
+                    faults,
                     one -> one.weight() * (one.templates().get(0).needs().isEmpty() ? 1 : withMeans));
-            return choices.leastTried(
-                    subject,
-                    faults.stream().filter(family.templates()::contains).toList(),
-                    FaultTemplate::text,
-                    FaultTemplate::weight);
+            return choices.fault(subject, family.among(faults), any -> 1);
         }
 
         /** Not beside the name of another node, which may be the same one. */
         private boolean canAimAtBusiest(FaultTemplate fault) {
-            return hasBusiest && nodes.size() > 1 && !fault.namesTwo();
+            return context.aimsAtBusiest() && nodes.size() > 1 && !fault.namesTwo();
         }
 
         private String firstNode(FaultTemplate fault) {
             // A name hits the leader too, one time in three.
-            if (canAimAtBusiest(fault) && choices.leastTried("target", List.of(0, 1), 1) == 0) {
+            if (canAimAtBusiest(fault) && choices.either("target", 1)) {
                 return Alias.BUSIEST;
             }
-            return repertoire.reportsLeader() && choices.leastTried("target", List.of(0, 1), 0.8) == 0
+            return repertoire.reportsLeader() && choices.either("target", Decay.SLIGHT)
                     ? nodes.get(0)
-                    : stage.other(repertoire.reportsLeader() ? nodes.get(0) : "");
+                    : context.other(repertoire.reportsLeader() ? nodes.get(0) : "");
         }
 
         private Step follow(Step before, Relation relation, @Nullable Relation next) {
             // Some episodes keep to one family, as in swarm testing: faults of other kinds can hide its bugs.
-            FaultFamily family = choices.chance(0.25) ? FaultFamily.of(before.fault()) : null;
+            FaultFamily family = choices.chance(Chance.SAME_FAMILY) ? FaultFamily.of(before.fault()) : null;
             // Nodes that are down already cannot crash.
             Effect effect = before.fault().effect();
             boolean areDown = (effect == Effect.CRASHES_QUORUM || (effect.restarts() && nodes.size() == 1))
@@ -221,7 +223,8 @@ public final class Combinations implements Strategy {
                     && !(areDown && one.effect().restarts()));
             When triggered = relation == Relation.TRIGGERED ? trigger(before) : null;
             if (triggered != null) {
-                String node = choices.chance(0.6) && !fault.namesTwo() ? Alias.IT : nextNode(before, fault);
+                String node =
+                        choices.chance(Chance.NODE_OF_EVENT) && !fault.namesTwo() ? Alias.IT : nextNode(before, fault);
                 return add(triggered, fault, node, next);
             }
             When start = switch (relation) {
@@ -235,15 +238,15 @@ public final class Combinations implements Strategy {
         /** The node that leads by then, another one than before, or the same again. */
         private String nextNode(Step before, FaultTemplate fault) {
             boolean canAimAtLeader = repertoire.reportsLeader() && nodes.size() > 1 && !fault.namesTwo();
-            if (canAimAtLeader && choices.chance(0.45)) {
+            if (canAimAtLeader && choices.chance(Chance.NEXT_AT_LEADER)) {
                 return "leader";
             }
-            if (canAimAtBusiest(fault) && choices.chance(0.45)) {
+            if (canAimAtBusiest(fault) && choices.chance(Chance.NEXT_AT_LEADER)) {
                 return Alias.BUSIEST;
             }
-            return nodes.contains(before.node()) && !fault.equals(before.fault()) && choices.chance(0.25)
+            return nodes.contains(before.node()) && !fault.equals(before.fault()) && choices.chance(Chance.SAME_NODE)
                     ? before.node()
-                    : stage.other(before.node());
+                    : context.other(before.node());
         }
 
         /** An event that this step can cause and the system can show; null if there is none. */
@@ -260,9 +263,9 @@ public final class Combinations implements Strategy {
                     case ELECTION, NEW_LEADER -> mayHitLeader && nodes.size() > 1;
                     case RESTART -> effect.restarts();
                     case CATCH_UP -> effect != Effect.INSTANT && effect.leavesQuorum() && nodes.size() > 1;
-                    case SNAPSHOT -> stage.cluster().options().containsKey("snapshot-every");
+                    case SNAPSHOT -> context.cluster().options().containsKey("snapshot-every");
                     case LOG -> !lines.isEmpty();
-                    case FILE -> stage.cluster().needs().contains(Need.DISK);
+                    case FILE -> context.has(Need.DISK);
                     case LEADER, WRITE, COMMIT -> false;
                 };
                 if (isLikely && repertoire.events().contains(event)) {
@@ -274,9 +277,9 @@ public final class Combinations implements Strategy {
             }
             Event event = choices.leastTried("event", events, Event::text, any -> 1);
             String argument = event == Event.FILE
-                    ? choices.leastTried("file", List.of("fsync", "rename", "create", "delete"), 0.8)
+                    ? choices.leastTried("file", List.of("fsync", "rename", "create", "delete"), Decay.SLIGHT)
                     : event == Event.LOG ? choices.any(lines) : "";
-            long delay = choices.chance(0.5) ? 0 : choices.between(10, scale * 0.5);
+            long delay = choices.chance(Chance.RIGHT_AT_EVENT) ? 0 : choices.between(10, scale * 0.5);
             long limit = before.longest() + failover + (effect.restarts() ? 3000 : 500);
             return When.with(0).on(event, argument, delay, limit);
         }
@@ -305,10 +308,9 @@ public final class Combinations implements Strategy {
             } else {
                 // Too short for a failover, long enough for one, or long enough for the node to need a snapshot.
                 boolean mayFlood = !repertoire.options().contains("snapshot-every") && !repertoire.carriesMessages();
-                writes = choices.leastTried(
-                        "writes",
-                        mayFlood ? List.of(FEW_WRITES, MANY_WRITES, 0, FLOOD) : List.of(FEW_WRITES, MANY_WRITES, 0),
-                        0.6);
+                List<Integer> counts =
+                        List.of(FEW_WRITES, MANY_WRITES, 0, FLOOD).subList(0, mayFlood ? 4 : 3);
+                writes = choices.leastTried("writes", counts, Decay.MILD);
                 // A leader with a long lease acknowledges writes while it is cut off, which must not end the fault.
                 double least = failover > scale ? 1.2 : 0.5;
                 hold = writes == 0
@@ -317,7 +319,7 @@ public final class Combinations implements Strategy {
             }
             long longest = writes == 0 ? hold : hold + 2 * failover + 10L * writes;
             Fault aimed = service == null
-                    ? stage.aim(fault, node)
+                    ? context.aim(fault, node)
                     : fault.at(fault.namesTwo() ? node : service, service, failover, choices);
             steps.add(start.inject(aimed, hold, writes, longest));
             drawn.add(fault);
@@ -328,15 +330,12 @@ public final class Combinations implements Strategy {
         /** The services that a fault hits in place of its node, or of the other end of its link; null if it hits none. */
         private @Nullable String services(FaultTemplate fault) {
             boolean isOnLink = fault.shape() == Shape.LINK || fault.shape() == Shape.BOTH_WAYS;
-            if (services.isEmpty()
-                    || !(isOnLink || fault.removesOne())
-                    || choices.leastTried(
-                                    isOnLink ? "link to" : "fault at", List.of("node", "service"), isOnLink ? 2 : 0.5)
-                            .equals("node")) {
+            boolean isPossible = !services.isEmpty() && (isOnLink || fault.removesOne());
+            if (!isPossible || choices.either(isOnLink ? "link to node" : "fault at node", isOnLink ? 2 : Decay.HALF)) {
                 return null;
             }
             // A node that reaches one member of its coordinator misses nothing.
-            return isOnLink || choices.chance(0.5) ? String.join(",", services) : choices.any(services);
+            return isOnLink || choices.chance(Chance.ALL_SERVICES) ? String.join(",", services) : choices.any(services);
         }
     }
 }

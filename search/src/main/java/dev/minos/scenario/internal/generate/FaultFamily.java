@@ -125,6 +125,14 @@ public enum FaultFamily {
         return templates;
     }
 
+    static List<FaultFamily> of(List<FaultTemplate> faults) {
+        return faults.stream().map(FaultFamily::of).distinct().toList();
+    }
+
+    List<FaultTemplate> among(List<FaultTemplate> faults) {
+        return faults.stream().filter(templates::contains).toList();
+    }
+
     public static List<FaultTemplate> allTemplates() {
         return Arrays.stream(values())
                 .flatMap(family -> family.templates.stream())
@@ -145,9 +153,6 @@ public enum FaultFamily {
     }
 
     public static FaultFamily of(FaultTemplate template) {
-        return Arrays.stream(values())
-                .filter(family -> family.templates.contains(template))
-                .findFirst()
-                .orElseThrow();
+        return of(template.kind()).orElseThrow();
     }
 }

@@ -81,7 +81,7 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
     }
 
     boolean takesAMember() {
-        return losesData() || FaultFamily.of(this) == FaultFamily.MEMBERSHIP;
+        return Composer.takesAMember(kind);
     }
 
     boolean namesTwo() {

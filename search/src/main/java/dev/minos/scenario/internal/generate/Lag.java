@@ -5,8 +5,9 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
-import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.result.RunEvents;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class Lag implements Strategy {
     /** A store may keep thousands of entries behind its snapshot, so the lag grows until a node has received one. */
     private static final int GROWTH = 5;
 
-    private static final int LONGEST = 10_000;
+    private static final int LONGEST = 7_500;
     private static final int EARLY_CRASHES = 3;
     private static final long FSYNC_MILLIS = 100;
 
@@ -37,49 +38,48 @@ public final class Lag implements Strategy {
     private boolean awaitsResult;
 
     @Override
-    public double share(Stage stage) {
-        boolean suits = stage.cluster().nodes() >= 3 && stage.cluster().snapshotsOften();
+    public double share(DrawContext context) {
+        boolean suits = context.size() >= 3 && context.cluster().snapshotsOften();
         boolean mayWork = suits
-                && stage.repertoire().removal() != null
-                && stage.repertoire().promises().tolerates() != 0
+                && context.repertoire().removal() != null
+                && context.repertoire().promises().tolerates() != 0
                 && (isEnough || (!isHopeless && !awaitsResult));
-        // A heavy store gets so few episodes that a small share would leave snapshots untested for minutes.
-        double early = stage.speed().isLight() ? 0.2 : 0.4;
-        return !mayWork ? 0 : hasUntried(stage) ? early : 0.02;
+        boolean hasUntried = !isEnough || (crashes < EARLY_CRASHES && canCrash(context));
+        double early = Share.LAG_UNTRIED * (2 - context.profile().ease());
+        return !mayWork ? 0 : hasUntried ? early : Share.LAG;
     }
 
-    boolean hasUntried(Stage stage) {
-        return !isEnough || (crashes < EARLY_CRASHES && canCrash(stage));
-    }
-
-    private static boolean canCrash(Stage stage) {
-        return !stage.faults(FaultKind.SLOW_FSYNC).isEmpty()
-                && !stage.faults(FaultKind.KILL).isEmpty();
+    private static boolean canCrash(DrawContext context) {
+        return !context.faults(FaultKind.SLOW_FSYNC).isEmpty()
+                && !context.faults(FaultKind.KILL).isEmpty();
     }
 
     @Override
-    public Wish wish(Stage usual) {
-        return new Wish(3, isEnough ? Set.of(Need.DISK) : null, Snapshots.FREQUENT);
+    public ClusterRequirements requirements(DrawContext usual) {
+        return new ClusterRequirements(3, isEnough ? Set.of(Need.DISK) : null, Snapshots.FREQUENT);
     }
 
     @Override
-    public Draft draw(Stage stage) {
-        writes = writes > 0 ? writes : stage.speed().isLight() ? SHORTEST : Combinations.FLOOD;
+    public Draft draw(DrawContext context) {
+        // The first lag is longer if a second attempt would cost more.
+        double first = SHORTEST / context.profile().ease();
+        writes = writes > 0 ? writes : (int) Math.min(Combinations.FLOOD, first);
         awaitsResult = true;
-        String node = stage.nodes().get(1);
-        Fault away = stage.aim(Objects.requireNonNull(stage.repertoire().removal()), node);
-        long longest = 2 * stage.failover() + Math.min(40_000, 10L * writes);
-        List<Plan.Step> steps = new ArrayList<>(List.of(When.then(0).inject(away, stage.scale() / 2, writes, longest)));
-        if (isEnough && canCrash(stage)) {
+        String node = context.nodes().get(1);
+        Fault away = context.aim(Objects.requireNonNull(context.repertoire().removal()), node);
+        long longest = 2 * context.failover() + Math.min(40_000, 10L * writes);
+        List<Plan.Step> steps =
+                new ArrayList<>(List.of(When.then(0).inject(away, context.scale() / 2, writes, longest)));
+        if (isEnough && canCrash(context)) {
             // Slow fsyncs stretch the moments in which only some of its files are new.
-            long patience = longest + 2 * stage.failover() + 15_000;
-            long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + stage.choices().between(10, FSYNC_MILLIS - 10);
+            long patience = longest + 2 * context.failover() + 15_000;
+            long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + context.choices().between(10, FSYNC_MILLIS - 10);
             steps.add(When.with(0)
                     .inject(Fault.parse("slow-fsync " + node + " " + FSYNC_MILLIS + "ms"), patience + after));
             When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
             steps.add(installing.inject(Fault.parse("kill it"), 100));
         }
-        return new Draft(Flow.FILLING, steps);
+        return new Draft(TrafficProfile.FILLING, steps);
     }
 
     @Override
@@ -100,8 +100,8 @@ public final class Lag implements Strategy {
         if (!isEnough) {
             isEnough = hasReceived;
             // Without a logged snapshot, nothing shows whether a lag is long enough.
-            isHopeless |= snapshots.isEmpty() || GROWTH * lag > LONGEST;
-            writes = isEnough ? lag : Math.max(writes, GROWTH * lag);
+            isHopeless |= snapshots.isEmpty() || lag > LONGEST * 3 / 4;
+            writes = isEnough ? lag : Math.max(writes, Math.min(LONGEST, GROWTH * lag));
         }
         // A lag that was too short has shown how long the next must be, so it does not cost the strategy its share.
         return hasReceived || (!isEnough && !isHopeless);

@@ -6,8 +6,10 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
-import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,67 +32,67 @@ public final class Operations implements Strategy {
         this.operations = operations;
     }
 
-    private List<AdminFault> possible(Stage stage) {
+    private List<AdminFault> possible(DrawContext context) {
         return operations.stream()
-                .filter(operation -> stage.cluster().nodes() > 1 || operation.target() == Target.Role.ONE)
+                .filter(operation -> context.size() > 1 || operation.target() == Target.Role.ONE)
                 .toList();
     }
 
     /** Each operation first meets a power failure and a kill. */
-    private Stream<Meeting> untried(Stage stage) {
+    private Stream<Meeting> untried(DrawContext context) {
         return Stream.of(FaultKind.UNSYNC_DROP, FaultKind.KILL)
-                .filter(crash -> !stage.faults(crash).isEmpty())
-                .flatMap(crash -> possible(stage).stream().map(operation -> new Meeting(operation, crash)))
+                .filter(crash -> !context.faults(crash).isEmpty())
+                .flatMap(crash -> possible(context).stream().map(operation -> new Meeting(operation, crash)))
                 .filter(meeting -> !tried.contains(meeting));
     }
 
     @Override
-    public double share(Stage stage) {
-        return possible(stage).isEmpty() ? 0 : untried(stage).findAny().isPresent() ? 0.2 : 0.07;
+    public double share(DrawContext context) {
+        return possible(context).isEmpty()
+                ? 0
+                : untried(context).findAny().isPresent() ? Share.OPERATIONS_UNTRIED : Share.OPERATIONS;
     }
 
     @Override
-    public Wish wish(Stage usual) {
-        return new Wish(0, Set.of(Need.DISK), Snapshots.ANY);
+    public ClusterRequirements requirements(DrawContext usual) {
+        return new ClusterRequirements(0, Set.of(Need.DISK), Snapshots.ANY);
     }
 
     @Override
-    public Draft draw(Stage stage) {
-        Meeting first = untried(stage).findFirst().orElse(null);
+    public Draft draw(DrawContext context) {
+        Meeting first = untried(context).findFirst().orElse(null);
         if (first != null) {
             tried.add(first);
-            return new Draft(Flow.LASTING, steps(stage, first.operation(), stage.faults(first.crash())));
+            return new Draft(TrafficProfile.LASTING, steps(context, first.operation(), context.faults(first.crash())));
         }
-        AdminFault next = stage.choices().leastTried("operation", possible(stage), AdminFault::operation, any -> 1);
-        List<FaultTemplate> strikes = stage.anytimeFaults().stream()
-                .filter(fault -> STRIKES.containsKey(FaultFamily.of(fault)))
-                .toList();
+        AdminFault next = context.choices().leastTried("operation", possible(context), AdminFault::operation, any -> 1);
+        List<FaultTemplate> strikes = context.anytimeFaults(fault -> STRIKES.containsKey(FaultFamily.of(fault)));
 
-        return new Draft(Flow.USUAL, steps(stage, next, strikes));
+        return new Draft(TrafficProfile.USUAL, steps(context, next, strikes));
     }
 
-    private static List<Plan.Step> steps(Stage stage, AdminFault operation, List<FaultTemplate> strikes) {
-        Choices choices = stage.choices();
+    private static List<Plan.Step> steps(DrawContext context, AdminFault operation, List<FaultTemplate> strikes) {
+        Choices choices = context.choices();
         Target role = operation.target();
-        boolean atLeader = role == Target.Role.ONE ? choices.chance(0.5) : role == Target.Role.LEADER;
-        String node =
-                atLeader ? stage.nodes().get(0) : stage.other(stage.nodes().get(0));
+        boolean atLeader =
+                role == Target.Role.ONE ? choices.chance(Chance.OPERATION_AT_LEADER) : role == Target.Role.LEADER;
+        String node = atLeader
+                ? context.nodes().get(0)
+                : context.other(context.nodes().get(0));
         Fault run = new AdminFault(operation.operation(), Target.of(node));
-        long length = choices.between(100, stage.scale() * 2.0);
+        long length = choices.between(100, context.scale() * 2.0);
         if (strikes.isEmpty()) {
             return List.of(When.then(0).inject(run, length));
         }
-        FaultTemplate strike = choices.leastTried(
-                operation.operation() + " meets",
-                strikes,
-                FaultTemplate::text,
-                fault -> fault.weight() * STRIKES.getOrDefault(FaultFamily.of(fault), 1.0));
+        FaultTemplate strike =
+                choices.fault(operation.operation() + " meets", strikes, one -> STRIKES.getOrDefault(one, 1.0));
         // A node that is away meanwhile finds, when it returns, that the others have compacted or reconfigured.
-        boolean isBefore = stage.cluster().nodes() > 2 && strike.removesOne() && choices.chance(0.3);
-        Fault fault = stage.aim(strike, isBefore || choices.chance(0.3) ? stage.other(node) : node);
+        boolean isBefore = context.size() > 2 && strike.removesOne() && choices.chance(Chance.FAULT_BEFORE_OPERATION);
+        Fault fault = context.aim(
+                strike, isBefore || choices.chance(Chance.FAULT_AT_OTHER_NODE) ? context.other(node) : node);
         long hold = strike.effect().restarts() && !isBefore
                 ? choices.between(50, 300)
-                : choices.between(stage.failover() * 0.7, stage.failover() * 2.0);
+                : choices.between(context.failover() * 0.7, context.failover() * 2.0);
         // A request may take milliseconds, and a command seconds.
         When later = When.with(isBefore ? hold / 2 : choices.between(2, 1000));
         return isBefore

@@ -5,11 +5,15 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -30,15 +34,18 @@ public final class Outages implements Strategy {
         ONE
     }
 
-    private List<FaultTemplate> untried(Stage stage) {
-        return stage.crashes().stream()
-                .filter(crash -> crash.kind() != FaultKind.STOP && !tried.contains(List.of(crash, stage.isSpare())))
+    private List<FaultTemplate> untried(DrawContext context) {
+        return context.crashes().stream()
+                .filter(crash ->
+                        crash.kind() != FaultKind.STOP && !tried.contains(List.of(crash, context.isSingleNode())))
                 .toList();
     }
 
     @Override
-    public double share(Stage stage) {
-        return stage.crashes().isEmpty() ? 0 : !untried(stage).isEmpty() ? 0.7 : stage.elects() ? 0.15 : 0.4;
+    public double share(DrawContext context) {
+        double usual = context.elects() ? Share.OUTAGES_BESIDE_CHAINS : Share.OUTAGES;
+        double share = untried(context).isEmpty() ? usual : Share.OUTAGES_UNTRIED;
+        return context.crashes().isEmpty() ? 0 : share * context.profile().crashYield();
     }
 
     @Override
@@ -47,80 +54,66 @@ public final class Outages implements Strategy {
     }
 
     @Override
-    public ClusterSettings.Wish wish(Stage usual) {
-        return new ClusterSettings.Wish(usual.cluster().nodes(), Set.of(Need.DISK), ClusterSettings.Snapshots.ANY);
+    public ClusterRequirements requirements(DrawContext usual) {
+        return new ClusterRequirements(usual.size(), Set.of(Need.DISK), Snapshots.ANY);
     }
 
     @Override
-    public Draft draw(Stage stage) {
-        Choices choices = stage.choices();
+    public Draft draw(DrawContext context) {
+        Choices choices = context.choices();
         List<Plan.Step> steps = new ArrayList<>();
         // A node may lose only the writes of one fsync, and few crashes fall between two steps of a commit.
-        for (long left = Math.max(1, Math.min(MOST_ROUNDS, MILLIS / (500 + stage.serving()))); left > 0; left--) {
-            List<FaultTemplate> first = untried(stage);
+        long rounds = Math.max(1, Math.min(MOST_ROUNDS, MILLIS / (500 + context.serving())));
+        for (int round = 0; round < rounds || (round < MOST_ROUNDS && context.hasRoomAfter(steps)); round++) {
+            List<FaultTemplate> first = untried(context);
             FaultTemplate crash = choices.leastTried(
                     "outage",
-                    first.isEmpty() ? stage.crashes() : first,
+                    first.isEmpty() ? context.crashes() : first,
                     FaultTemplate::verb,
                     one -> one.kind() == FaultKind.UNSYNC_DROP ? 5 : one.kind() == FaultKind.KILL ? 2 : 1);
-            tried.add(List.of(crash, stage.isSpare()));
-            Victims victims = !first.isEmpty() || stage.cluster().nodes() == 1
+            tried.add(List.of(crash, context.isSingleNode()));
+            // Replicas hide the crash of one node; shards do not.
+            Victims hidden = context.repertoire().failsOver() ? Victims.ONE : Victims.ALL_BUT_ONE;
+            ToDoubleFunction<Victims> weight = one -> one == Victims.ALL ? 1 : one == hidden ? Decay.STRONG : 2;
+            Victims victims = !first.isEmpty() || context.size() == 1
                     ? Victims.ALL
-                    : choices.leastTried(
-                            crash.verb() + " of",
-                            List.of(Victims.values()),
-                            Victims::name,
-                            // Replicas hide the crash of one node; shards do not.
-                            one -> one == Victims.ALL
-                                    ? 1
-                                    : (one == Victims.ONE) == stage.repertoire().failsOver() ? 0.3 : 2);
-            round(stage, crash, victims, steps);
+                    : choices.leastTried(crash.verb() + " of", List.of(Victims.values()), Victims::name, weight);
+            round(context, crash, victims, steps);
         }
-        return new Draft(choices.leastTried("outage under", List.of(Flow.LASTING, Flow.FILLING), 0.5), steps);
+        return new Draft(
+                choices.leastTried("outage under", List.of(TrafficProfile.LASTING, TrafficProfile.FILLING), Decay.HALF),
+                steps);
     }
 
-    private static void round(Stage stage, FaultTemplate crash, Victims victims, List<Plan.Step> steps) {
-        Choices choices = stage.choices();
-        When when = stage.afterWrites(0, choices.between(50, 300));
-        String one = when.trigger() == null ? choices.any(stage.nodes()) : Alias.IT;
+    private static void round(DrawContext context, FaultTemplate crash, Victims victims, List<Plan.Step> steps) {
+        Choices choices = context.choices();
+        When when = context.afterWrites(0, choices.between(50, 300));
+        String one = when.trigger() == null ? choices.any(context.nodes()) : Alias.IT;
         String target = switch (victims) {
             case ALL -> "all";
             case ONE -> one;
-            case ALL_BUT_ONE ->
-                one.equals(Alias.IT)
-                        ? Alias.OTHERS
-                        : stage.nodes().stream()
-                                .filter(node -> !node.equals(one))
-                                .collect(Collectors.joining(","));
+            case ALL_BUT_ONE -> one.equals(Alias.IT) ? Alias.OTHERS : String.join(",", context.others(one));
         };
         List<FaultKind> delays = Stream.of(FaultKind.SLOW_FSYNC, FaultKind.SLOW)
-                .filter(kind -> !stage.faults(kind).isEmpty())
+                .filter(kind -> !context.faults(kind).isEmpty())
                 .toList();
-        if (!delays.isEmpty() && choices.leastTried(crash.verb() + " delayed", List.of(true, false), 0.4)) {
+        if (!delays.isEmpty() && choices.either(crash.verb() + " delayed", Decay.CLEAR)) {
             FaultKind delay = choices.leastTried(
-                    crash.verb() + " after", delays, crash.needs().isEmpty() || !stage.elects() ? 1 : 0.3);
-            long lead = choices.between(200, 200.0 + stage.scale() / 2.0);
-            steps.add(when.inject(
-                    Fault.parse(delay.verb() + " " + (delay == FaultKind.SLOW ? "all>all" : target) + " "
-                            + choices.between(10, 50) + "ms"),
-                    lead + 400));
+                    crash.verb() + " after", delays, crash.needs().isEmpty() || !context.elects() ? 1 : Decay.STRONG);
+            long lead = choices.between(200, 200.0 + context.scale() / 2.0);
+            String slowed = delay.verb() + " " + (delay == FaultKind.SLOW ? "all>all" : target);
+            steps.add(when.inject(Fault.parse(slowed + " " + choices.between(10, 50) + "ms"), lead + 400));
             when = When.with(lead);
         }
         long down = choices.between(20, 300);
-        List<FaultTemplate> cuts = stage.faults(FaultKind.ISOLATE);
-        if (victims == Victims.ALL_BUT_ONE
-                && stage.speed().failsOverQuickly()
-                && stage.cluster().nodes() >= 3
-                && !cuts.isEmpty()) {
-            steps.add(when.inject(stage.aim(crash, target), 300));
-            steps.add(When.with(300)
-                    .inject(
-                            stage.aim(cuts.get(0), one),
-                            stage.failover(),
-                            10,
-                            2 * stage.serving() + 4 * stage.failover()));
+        List<FaultTemplate> cuts = context.faults(FaultKind.ISOLATE);
+        boolean canFailOver = context.affordsFailovers() && context.size() >= 3;
+        if (victims == Victims.ALL_BUT_ONE && canFailOver && !cuts.isEmpty()) {
+            steps.add(when.inject(context.aim(crash, target), 300));
+            long longest = 2 * context.serving() + 4 * context.failover();
+            steps.add(When.with(300).inject(context.aim(cuts.get(0), one), context.failover(), 10, longest));
         } else {
-            steps.add(when.inject(stage.aim(crash, target), down));
+            steps.add(when.inject(context.aim(crash, target), down));
         }
     }
 }

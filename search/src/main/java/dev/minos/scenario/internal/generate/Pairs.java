@@ -4,9 +4,12 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the workloads for an episode's faults so that each workload soon meets each family of faults, as a greedy
- * covering array does (Cohen et al., IEEE TSE 1997). Belongs to one thread.
+ * covering array does (Cohen et al., IEEE TSE 1997). It belongs to one thread.
  */
 public final class Pairs {
     /** It counts as a family, beside that of the fault which strikes there. */
@@ -61,44 +64,37 @@ public final class Pairs {
     }
 
     /**
-     * Usually one of each kind, since one restart then tests them all. But one workload's writes can hide what happens to
+     * An episode usually has one of each kind, so a restart tests all. But one workload's writes can hide what happens to
      * another's, so some episodes have only one.
-     *
-     * @param sociable whether a workload can run beside others
      */
-    List<String> choose(Stage stage, Strategy.Draft draft, Predicate<String> sociable) {
-        Choices choices = stage.choices();
-        List<String> all = stage.workloads();
-        Set<String> families = stage.isSpare() ? Set.of() : families(draft);
+    List<String> choose(DrawContext context, Strategy.Draft draft) {
+        Predicate<String> sociable = context::canAccompany;
+        Choices choices = context.choices();
+        List<String> all = context.workloads();
+        Set<String> families = context.isSingleNode() ? Set.of() : families(draft);
         ToIntFunction<String> need =
                 name -> families.stream().mapToInt(family -> need(name, family)).sum();
         List<Kind> kinds =
                 all.stream().map(Kind::of).distinct().sorted().collect(Collectors.toCollection(ArrayList::new));
         // Faults with exact timing are costly, so there one workload stands for its kind.
         // But single faults cannot make up for a crash point later.
-        boolean isForAll = draft.flow() == Flow.USUAL
+        boolean isForAll = draft.traffic() == TrafficProfile.USUAL
                 || (families.contains(CRASH_POINT)
                         && all.stream().anyMatch(name -> Kind.of(name) == Kind.OTHER && need(name, CRASH_POINT) > 0));
-        boolean isDue = isForAll
-                ? all.stream().anyMatch(name -> need.applyAsInt(name) > 0)
-                : kinds.stream()
-                        .anyMatch(kind -> all.stream()
-                                .filter(name -> Kind.of(name) == kind)
-                                .allMatch(name -> need.applyAsInt(name) > 0));
-        if (draft.flow().saturates()
-                || draft.flow() == Flow.TRICKLING
-                || (!isDue
-                        && !choices.leastTried(
-                                "together in " + draft.flow(),
-                                List.of(true, false),
-                                stage.speed().isLight() ? 0.7 : 0.3))) {
+        Set<Kind> unmet = new HashSet<>(kinds);
+        all.stream().filter(name -> need.applyAsInt(name) == 0).map(Kind::of).forEach(unmet::remove);
+        boolean isDue = isForAll ? all.stream().anyMatch(name -> need.applyAsInt(name) > 0) : !unmet.isEmpty();
+        TrafficProfile traffic = draft.traffic();
+        double rarity = Math.max(Decay.STRONG, Decay.SLIGHT * context.profile().ease());
+        boolean needsAllTime = traffic.saturates() || traffic == TrafficProfile.TRICKLING;
+        if (needsAllTime || (!isDue && !choices.either("together in " + traffic, rarity))) {
             // The others write too slowly.
             List<Kind> fit = Choices.preferring(kinds, kind -> kind == Kind.REGISTERS || !draft.waitsForManyWrites());
             kinds.retainAll(List.of(choices.leastTried(
-                    "alone in " + draft.flow(), fit, Kind::name, kind -> weight(kind, draft.flow()))));
+                    "alone in " + draft.traffic(), fit, Kind::name, kind -> weight(kind, draft.traffic()))));
         } else if (kinds.size() > 1
                 && all.stream().noneMatch(name -> Kind.of(name) == Kind.OTHER && need.applyAsInt(name) > 0)
-                && choices.chance(0.8)) {
+                && choices.chance(Chance.ONLY_MAIN_WORKLOADS)) {
             kinds.remove(Kind.OTHER);
         }
         List<String> chosen = new ArrayList<>();
@@ -123,19 +119,16 @@ public final class Pairs {
     /** Removes the most needed. Of equals, lists weigh most: they show every lost write, and not only the last. */
     private static String take(List<String> names, ToIntFunction<String> need, Choices choices) {
         int most = names.stream().mapToInt(need).max().orElse(0);
-        String name = choices.leastTried(
-                "workload",
-                Choices.preferring(names, one -> need.applyAsInt(one) == most),
-                one -> one,
-                one -> one.equals("list-append") ? 2.5 : 1);
+        List<String> needed = Choices.preferring(names, one -> need.applyAsInt(one) == most);
+        String name = choices.leastTried("workload", needed, one -> one, one -> one.equals("list-append") ? 2.5 : 1);
         names.remove(name);
         return name;
     }
 
-    private static double weight(Kind kind, Flow flow) {
+    private static double weight(Kind kind, TrafficProfile traffic) {
         return switch (kind) {
-            case REGISTERS -> flow == Flow.TRICKLING ? 6 : 1;
-            case TRANSACTIONS -> flow.saturates() ? 6 : flow == Flow.SPREAD ? 0.5 : 2;
+            case REGISTERS -> traffic == TrafficProfile.TRICKLING ? 6 : 1;
+            case TRANSACTIONS -> traffic.saturates() ? 6 : traffic == TrafficProfile.SPREAD ? 0.5 : 2;
             case OTHER -> 0.1;
         };
     }

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.system.internal.spi.Promises;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,37 +55,23 @@ public record Repertoire(
     public static Repertoire complete(Function<String, Optional<Scenario>> catalogue) {
         Map<String, WorkloadSource> workloads = WorkloadSource.builtIn(catalogue);
         workloads.remove(WorkloadSource.LOG);
-        return new Repertoire(
-                workloads,
-                FaultFamily.allTemplates().stream()
-                        .filter(fault -> FaultFamily.of(fault) != FaultFamily.DAMAGE)
-                        .toList(),
-                Set.of(Trigger.Event.values()),
-                SIZES,
-                SETTINGS,
-                true,
-                false,
-                Promises.DEFAULT);
+        List<FaultTemplate> faults = new ArrayList<>(FaultFamily.allTemplates());
+        faults.removeAll(FaultFamily.DAMAGE.templates());
+        Set<Trigger.Event> events = Set.of(Trigger.Event.values());
+        return new Repertoire(workloads, faults, events, SIZES, SETTINGS, true, false, Promises.DEFAULT);
     }
 
     /** @param nodes 0 for any number */
     public Repertoire forCluster(int nodes, boolean hasLeader) {
-        return new Repertoire(
-                workloads,
-                faults,
-                events,
-                nodes == 0 ? sizes : List.of(nodes),
-                options,
-                hasLeader,
-                carriesMessages,
-                promises);
+        List<Integer> allowed = nodes == 0 ? sizes : List.of(nodes);
+        return new Repertoire(workloads, faults, events, allowed, options, hasLeader, carriesMessages, promises);
     }
 
     public Repertoire withFaults(List<FaultTemplate> others) {
         return new Repertoire(workloads, others, events, sizes, options, reportsLeader, carriesMessages, promises);
     }
 
-    /** Whether the store promises that other nodes take over from any lost one, with all writes. */
+    /** Returns whether the store promises that other nodes take over from any lost one, with all writes. */
     public boolean failsOver() {
         return promises.failsOverSafely() && promises.tolerates() != 0;
     }
@@ -96,10 +83,5 @@ public record Repertoire(
     /** The fault that takes one node away to cause a failover; null if there is none. */
     public @Nullable FaultTemplate removal() {
         return faults.stream().filter(FaultTemplate::removesOne).findFirst().orElse(null);
-    }
-
-    /** The number in the name of the first node. */
-    int firstNode() {
-        return carriesMessages ? 0 : 1;
     }
 }

@@ -4,17 +4,16 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
-import dev.minos.scenario.internal.generate.ClusterSettings.Wish;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -23,20 +22,19 @@ import java.util.stream.Stream;
  * then each family that some workload has not met.
  */
 public final class SingleFaults implements Strategy {
-    private static final int FAULTS_OF_AN_EPISODE = 3;
-    /** At the leader and then at a follower, since the store's promises may rule out one of them. */
+    private static final int LEAST_FAULTS = 3;
+    /** A fault is tried at the leader and then at a follower, since the promises may rule out one of them. */
     private static final int ATTEMPTS = 2;
 
     private final Set<String> struck = new HashSet<>();
     private final List<FaultTemplate> drawn = new ArrayList<>();
 
-    private Stream<FaultTemplate> untried(Stage stage) {
-        return untried(
-                stage.faults(),
-                stage.speed().isSlow() ? Set.of() : stage.cluster().needs());
+    private Stream<FaultTemplate> untried(DrawContext context) {
+        Set<Need> needs = context.cluster().needs();
+        return untried(context.faults(), needs.size() > 1 || drawn.size() < LEAST_FAULTS ? Set.of() : needs);
     }
 
-    /** First come those that need what few clusters have, and then one of each family. */
+    /** Faults that need what few clusters have come first, and then one of each family. */
     private Stream<FaultTemplate> untried(List<FaultTemplate> faults, Set<Need> scarce) {
         List<FaultFamily> families = drawn.stream().map(FaultFamily::of).toList();
         return faults.stream()
@@ -51,94 +49,64 @@ public final class SingleFaults implements Strategy {
                 drawn.stream().filter(other -> other.kind() == fault.kind()).count();
     }
 
-    /** The most needed first. */
-    private static List<FaultFamily> lacking(Stage stage, List<FaultTemplate> faults) {
-        ToIntFunction<FaultFamily> need = family -> stage.workloads().stream()
-                .mapToInt(name -> stage.pairs().need(name, family.text()))
+    /** The most needed family comes first. */
+    private static List<FaultFamily> lacking(DrawContext context, List<FaultTemplate> faults) {
+        ToIntFunction<FaultFamily> need = family -> context.workloads().stream()
+                .mapToInt(name -> context.pairs().need(name, family.text()))
                 .sum();
-        return faults.stream()
-                .map(FaultFamily::of)
-                .distinct()
+        return FaultFamily.of(faults).stream()
                 .filter(family -> need.applyAsInt(family) > 0)
                 .sorted(Comparator.comparingInt(need).reversed())
                 .toList();
     }
 
     @Override
-    public double share(Stage stage) {
-        return hasUntried(stage)
-                ? (stage.speed().isLight() ? 0.45 : 0.25)
-                : lacking(stage, stage.anytimeFaults()).isEmpty() ? 0 : 0.2;
-    }
-
-    boolean hasUntried(Stage stage) {
-        return untried(stage).findAny().isPresent();
+    public double share(DrawContext context) {
+        return untried(context).findAny().isPresent()
+                ? Share.UNTRIED_FAULTS
+                : lacking(context, context.anytimeFaults()).isEmpty() ? 0 : Share.UNMET_PAIRS;
     }
 
     @Override
-    public Wish wish(Stage usual) {
+    public ClusterRequirements requirements(DrawContext usual) {
         List<FaultTemplate> all = usual.repertoire().faults();
         return Stream.concat(
                         untried(all, Set.of(Need.DISK)),
-                        lacking(usual, all).stream()
-                                .flatMap(family -> family.templates().stream().filter(all::contains)))
-                .map(fault -> new Wish(Math.max(3, fault.leastNodes()), fault.needs(), Snapshots.ANY))
+                        lacking(usual, all).stream().flatMap(family -> family.among(all).stream()))
+                .map(fault -> new ClusterRequirements(Math.max(3, fault.leastNodes()), fault.needs(), Snapshots.ANY))
                 .findFirst()
-                .orElse(Wish.ANY);
+                .orElse(ClusterRequirements.ANY);
     }
 
     @Override
-    public Draft draw(Stage stage) {
+    public Draft draw(DrawContext context) {
         List<Plan.Step> steps = new ArrayList<>();
-        for (FaultTemplate fault : hasUntried(stage) ? newKinds(stage) : newPairs(stage)) {
-            String node =
-                    stage.nodes().get((attempts(fault) - 1) % stage.cluster().nodes());
-            long unit = fault.effect() == Effect.DEGRADES ? Math.max(400, stage.scale() / 4) : stage.failover();
-            long hold = fault.effect() == Effect.INSTANT ? 300 : stage.choices().between(unit * 1.2, unit * 1.6);
-            When when = When.then(steps.isEmpty() ? 0 : stage.scale() / 4);
-            if (!stage.anytimeFaults().contains(fault)) {
-                when = when.on(Event.FILE, "fsync", 0, 3 * stage.failover());
-                node = Alias.IT;
-            }
-            steps.add(when.inject(stage.aim(fault, node), hold));
-        }
-        return new Draft(Flow.USUAL, steps);
-    }
-
-    private List<FaultTemplate> newKinds(Stage stage) {
-        // A second attempt is alone, since another fault may have spoiled the first.
-        return take(taken -> untried(stage)
-                .filter(next -> taken.isEmpty() || attempts(next) == 0)
-                .findFirst());
-    }
-
-    private List<FaultTemplate> newPairs(Stage stage) {
-        List<FaultFamily> families = lacking(stage, stage.anytimeFaults());
-        return take(taken -> families.stream()
-                .skip(taken.size())
-                .findFirst()
-                .map(family -> stage.choices()
-                        .leastTried(
-                                "fault",
-                                stage.anytimeFaults().stream()
-                                        .filter(family.templates()::contains)
-                                        .toList(),
-                                FaultTemplate::text,
-                                FaultTemplate::weight)));
-    }
-
-    /** @param next the fault after those that have been taken, if there is one */
-    private List<FaultTemplate> take(Function<List<FaultTemplate>, Optional<FaultTemplate>> next) {
-        List<FaultTemplate> taken = new ArrayList<>();
-        while (taken.size() < FAULTS_OF_AN_EPISODE && taken.stream().noneMatch(FaultTemplate::takesAMember)) {
-            FaultTemplate fault = next.apply(taken).orElse(null);
-            if (fault == null) {
+        boolean isOfKinds = untried(context).findAny().isPresent();
+        List<FaultFamily> families = new ArrayList<>(lacking(context, context.anytimeFaults()));
+        while (steps.size() < LEAST_FAULTS || context.hasRoomAfter(steps)) {
+            FaultTemplate fault = isOfKinds || families.isEmpty()
+                    ? untried(context).findFirst().orElse(null)
+                    : context.choices().fault("fault", families.remove(0).among(context.anytimeFaults()), any -> 1);
+            // A second attempt begins an episode, since another fault may have spoiled the first.
+            if (fault == null || (isOfKinds && !steps.isEmpty() && attempts(fault) > 0)) {
                 break;
             }
-            taken.add(fault);
             drawn.add(fault);
+            String node = context.nodes().get((attempts(fault) - 1) % context.size());
+            long unit = fault.effect() == Effect.DEGRADES ? Math.max(400, context.scale() / 4) : context.failover();
+            long hold =
+                    fault.effect() == Effect.INSTANT ? 300 : context.choices().between(unit * 1.2, unit * 1.6);
+            When when = When.then(steps.isEmpty() ? 0 : context.scale() / 4);
+            if (!context.anytimeFaults().contains(fault)) {
+                when = when.on(Event.FILE, "fsync", 0, 3 * context.failover());
+                node = Alias.IT;
+            }
+            steps.add(when.inject(context.aim(fault, node), hold));
+            if (fault.takesAMember()) {
+                break;
+            }
         }
-        return taken;
+        return new Draft(TrafficProfile.USUAL, steps);
     }
 
     @Override

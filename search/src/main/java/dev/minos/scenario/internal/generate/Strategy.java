@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.result.RunEvents;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,11 +14,25 @@ import java.util.List;
  * called by one thread at a time, but several of its episodes may run at once. Only {@link #draw} may make choices.
  */
 public interface Strategy {
-    /** Faults, and the flow of requests that their timing needs. */
-    record Draft(Flow flow, List<Plan.Step> steps) {
-        /** Whether it is about contention, or waits for hundreds of writes. */
+    /** A strategy that runs before all others whenever it is due, and is not charged for its time. */
+    interface First extends Strategy {
+        boolean isDue(DrawContext context);
+
+        @Override
+        default double share(DrawContext context) {
+            return isDue(context) ? 1 : 0;
+        }
+    }
+
+    /** A draft has faults and the traffic that they need. {@link Pairs} chooses the workloads if it names none. */
+    record Draft(TrafficProfile traffic, List<Plan.Step> steps, List<String> workloads) {
+        public Draft(TrafficProfile traffic, List<Plan.Step> steps) {
+            this(traffic, steps, List.of());
+        }
+
+        /** Returns whether it is about contention, or waits for hundreds of writes. */
         public boolean needsFullRate() {
-            return flow.saturates() || waitsForManyWrites();
+            return traffic.saturates() || waitsForManyWrites();
         }
 
         public boolean waitsForManyWrites() {
@@ -31,37 +46,36 @@ public interface Strategy {
      */
     record Outcome(Draft draft, Scenario scenario, Path run, RunEvents events, Duration took, boolean hasPassed) {}
 
-    /** Its claim to time, in relation to the others'. It is 0 if it cannot run on this cluster. */
-    double share(Stage stage);
+    /** Returns the strategy's relative claim to time, or 0 if it cannot run on this cluster. */
+    double share(DrawContext context);
 
     /**
      * What its faults need of a cluster that is started in its turn.
      *
      * @param usual the store as it comes, on the number of nodes that is due
      */
-    default ClusterSettings.Wish wish(Stage usual) {
-        return ClusterSettings.Wish.ANY;
+    default ClusterRequirements requirements(DrawContext usual) {
+        return ClusterRequirements.ANY;
     }
 
-    /** Whether its faults are about local recovery, so that a single node, which no replica repairs, is worth a start. */
+    /** Returns whether its faults are about local recovery, so that a single node, which no replica repairs, is worth a start. */
     default boolean suitsOneNode() {
         return false;
     }
 
-    /** Whether its episodes test nothing unless the leader changes. Their faults are too brief to measure a failover. */
-    default boolean aimsAtElections() {
-        return false;
+    default boolean goesFirst() {
+        return this instanceof First;
     }
 
-    Draft draw(Stage stage);
+    Draft draw(DrawContext context);
 
-    /** Is told of each of its drafts that did not fit the store, or could not run. */
+    /** A strategy is told of each of its drafts that did not fit the store, or could not run. */
     default void dropped(Draft own) {}
 
-    /** Is told of every episode of the search, whichever strategy drew it. */
+    /** A strategy is told of every episode of the search, whichever strategy drew it. */
     default void learn(Outcome any) throws IOException {}
 
-    /** Is then told of each of its own. Returns whether the episode reached the situation for which it was drawn. */
+    /** The author is told last, and returns whether the episode reached the situation for which it was drawn. */
     default boolean ended(Outcome own) {
         return true;
     }

@@ -5,6 +5,9 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,47 +28,42 @@ public record Upgrades(List<FaultTemplate> allowed) implements Strategy {
     }
 
     @Override
-    public double share(Stage stage) {
-        // Each episode also costs two starts of a cluster.
-        return allowed.isEmpty() || stage.isSpare() ? 0 : stage.speed().isLight() ? 0.5 : 0.3;
+    public double share(DrawContext context) {
+        return allowed.isEmpty() || context.isSingleNode() ? 0 : Share.UPGRADES;
     }
 
     @Override
-    public Draft draw(Stage stage) {
-        Choices choices = stage.choices();
-        List<String> nodes = new ArrayList<>(stage.nodes());
+    public Draft draw(DrawContext context) {
+        Choices choices = context.choices();
+        List<String> nodes = new ArrayList<>(context.nodes());
         // A primary that no node may replace goes last, since old replicas need not understand a new one.
-        Collections.rotate(nodes, stage.repertoire().failsOver() ? nodes.indexOf(choices.any(nodes)) : -1);
+        Collections.rotate(nodes, context.repertoire().failsOver() ? nodes.indexOf(choices.any(nodes)) : -1);
         List<String> early = nodes.subList(0, (int) choices.between(1, nodes.size() - 1));
         List<Plan.Step> steps = new ArrayList<>();
         // The first build needs time to write what the second must read.
-        early.forEach(node -> steps.add(When.then(steps.isEmpty() ? 1_000 : 0).inject(stage.aim(UP, node), 400)));
-        When next = strike(stage, steps);
+        early.forEach(node -> steps.add(When.then(steps.isEmpty() ? 1_000 : 0).inject(context.aim(UP, node), 400)));
+        When next = strike(context, steps);
         // Many stores switch to a new format for good once the last node has been upgraded.
-        boolean rollsBack = allowed.contains(DOWN) && choices.leastTried("rollback", List.of(false, true), 0.6);
+        boolean rollsBack = allowed.contains(DOWN) && choices.leastTried("rollback", List.of(false, true), Decay.MILD);
         for (String node : rollsBack ? early : nodes.subList(early.size(), nodes.size())) {
-            steps.add(next.inject(stage.aim(rollsBack ? DOWN : UP, node), 400));
+            steps.add(next.inject(context.aim(rollsBack ? DOWN : UP, node), 400));
             next = When.then(0);
         }
-        return new Draft(Flow.USUAL, steps);
+        return new Draft(TrafficProfile.USUAL, steps);
     }
 
     /** Returns when the next node restarts. Only faults of links overlap with that: a store may require a clean shutdown. */
-    private static When strike(Stage stage, List<Plan.Step> steps) {
-        Choices choices = stage.choices();
-        List<FaultTemplate> faults = stage.anytimeFaults().stream()
-                .filter(fault -> FaultFamily.of(fault) != FaultFamily.DAMAGE)
-                .toList();
+    private static When strike(DrawContext context, List<Plan.Step> steps) {
+        Choices choices = context.choices();
+        List<FaultTemplate> faults = context.anytimeFaults(fault -> FaultFamily.of(fault) != FaultFamily.DAMAGE);
         if (faults.isEmpty()) {
             return When.then(0);
         }
-        FaultTemplate fault = choices.leastTried(
-                "upgrade meets",
-                faults,
-                FaultTemplate::text,
-                one -> one.weight() * FaultFamily.of(one).weight());
-        long hold = choices.between(stage.failover() * 0.7, stage.failover() * 2.0);
-        steps.add(When.then(0).inject(stage.aim(fault, choices.any(stage.nodes())), hold));
-        return fault.kind().impact().isOnLinks() && choices.chance(0.5) ? When.with(hold / 2) : When.then(200);
+        FaultTemplate fault = choices.fault("upgrade meets", faults, FaultFamily::weight);
+        long hold = choices.between(context.failover() * 0.7, context.failover() * 2.0);
+        steps.add(When.then(0).inject(context.aim(fault, choices.any(context.nodes())), hold));
+        return fault.kind().impact().isOnLinks() && choices.chance(Chance.UPGRADE_DURING_FAULT)
+                ? When.with(hold / 2)
+                : When.then(200);
     }
 }

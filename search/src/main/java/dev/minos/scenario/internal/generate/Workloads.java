@@ -9,6 +9,8 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
@@ -29,7 +31,7 @@ public final class Workloads {
 
     static Scenario registers(int nodes, long failover, Choices choices) {
         Map<OperationKind, Integer> mix = new HashMap<>(Map.of(OperationKind.of("write"), 5));
-        if (choices.chance(0.7)) {
+        if (choices.chance(Chance.COMPARE_AND_SET)) {
             mix.put(OperationKind.of("cas"), choices.any(List.of(2, 5)));
             // A client expects the value that it last saw.
             mix.put(READ.inMode("consistent"), 3);
@@ -86,16 +88,25 @@ public final class Workloads {
     /** A client that gives up early keeps sending during a fault; a patient one gets the responses that come after it. */
     public static Duration timeout(long failover, Choices choices) {
         long scale = Math.min(failover, Generator.LONGEST_SCALE_MILLIS);
-        boolean isShort =
-                choices.leastTried("timeout", List.of("short", "long"), 0.5).equals("short");
-        return Duration.ofMillis(
-                isShort
-                        ? Math.max(250, choices.between(scale * 0.25, scale * 0.5))
-                        : Math.max(250, Math.min(10_000, choices.between(scale * 2.0, scale * 5.0))));
+        boolean isShort = choices.either("short timeout", Decay.HALF);
+        long millis = isShort ? choices.between(scale * 0.25, scale * 0.5) : choices.between(scale * 2.0, scale * 5.0);
+        return Duration.ofMillis(Math.max(250, Math.min(10_000, millis)));
     }
 
     public static Scenario withTimeout(Scenario scenario, Duration timeout) {
         return with(scenario, timeout, scenario.workload().groups());
+    }
+
+    /** The clients wait at least so many milliseconds for a response, and the run for a recovery. */
+    public static Scenario waiting(Scenario scenario, long response, long recovery) {
+        Workload clients = scenario.workload();
+        Timing old = scenario.timing();
+        Duration within =
+                Duration.ofMillis(Math.max(recovery, old.recoverWithin().toMillis()));
+        Duration timeout =
+                Duration.ofMillis(Math.max(response, clients.timeout().toMillis()));
+        Timing timing = new Timing(old.warmUp(), old.time(), old.quiet(), within, false);
+        return ScenarioBuilder.of(withTimeout(scenario, timeout), draft -> draft.timing = timing);
     }
 
     /** The clients of a user's scenario stay as they are, and those of a Maelstrom program as their source drew them. */

@@ -17,7 +17,7 @@ enum Crash {
     TEAR,
     ERROR;
 
-    /** Those that make a difference there, the most telling first. */
+    /** Returns those that make a difference there, the most telling first. */
     static List<Crash> at(FileStep step) {
         if (step.operation().equals("write")) {
             boolean isEmpty = step.previous().matches("(create|truncate) .*");

@@ -10,9 +10,11 @@ import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
-import dev.minos.scenario.internal.generate.Flow;
-import dev.minos.scenario.internal.generate.Stage;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.system.internal.spi.Promises;
@@ -28,16 +30,15 @@ import java.util.stream.Stream;
 final class CrashPlan {
     private static final Target IT = Target.of(Alias.IT);
 
-    /** Long enough for some writes, and too short for most compactions, which would repair the damage. */
+    /** This time is long enough for some writes, and too short for most compactions, which would repair the damage. */
     private static final long WRITING = 150;
 
-    /** Of load without a fault, in which a store with its own settings may begin a new file or compact. */
+    /** A store with its own settings may begin a new file, or compact, under so much load without a fault. */
     private static final long SURVEY = 3_000;
 
     private static final long LONGEST_WAIT = 6_000;
-    private static final long SLOW_RESTART = 1_200;
 
-    private final Stage stage;
+    private final DrawContext context;
     private final CrashPoints.Rules rules;
     private final StepMap map;
     private final List<Crash> possible;
@@ -47,17 +48,17 @@ final class CrashPlan {
     private boolean needsLoad;
     private long waiting;
 
-    CrashPlan(Stage stage, CrashPoints.Rules rules, StepMap map, List<Crash> possible) {
+    CrashPlan(DrawContext context, CrashPoints.Rules rules, StepMap map, List<Crash> possible) {
         this.possible = possible;
-        this.stage = stage;
+        this.context = context;
         this.rules = rules;
         this.map = map;
-        this.isStrict = rules.isStrict() && stage.choices().chance(0.6);
+        this.isStrict = rules.isStrict() && context.choices().chance(Chance.STRICT_DISK);
     }
 
-    /** Those that the search and the store's promises allow. */
-    static List<Crash> crashes(Stage stage, Promises promises) {
-        Predicate<FaultKind> has = kind -> !stage.faults(kind).isEmpty();
+    /** Returns those that the search and the store's promises allow. */
+    static List<Crash> crashes(DrawContext context, Promises promises) {
+        Predicate<FaultKind> has = kind -> !context.faults(kind).isEmpty();
         boolean hasPower =
                 has.test(FaultKind.UNSYNC_DROP) && promises.survives().contains(Promises.Hazard.POWER_FAILURE);
         return Stream.of(Crash.values())
@@ -66,14 +67,15 @@ final class CrashPlan {
                             case KILL -> has.test(FaultKind.KILL);
                             case POWER, TEAR -> hasPower;
                             // Lasting errors need a cluster, so another fault of their family stands for them.
-                            case ERROR -> has.test(FaultKind.SLOW_FSYNC) && hasPower && mayLoseAnyNode(stage, promises);
+                            case ERROR ->
+                                has.test(FaultKind.SLOW_FSYNC) && hasPower && mayLoseAnyNode(context, promises);
                         })
                 .toList();
     }
 
     /** Shows the steps of the load, of each operation, and of recovery. */
     Strategy.Draft survey(boolean withOperations) {
-        long wait = stage.cluster().snapshotsOften() ? SURVEY / 4 : SURVEY;
+        long wait = context.cluster().snapshotsOften() ? SURVEY / 4 : SURVEY;
         for (AdminFault operation : rules.operations()) {
             if (withOperations && operation.target() == Target.Role.ONE) {
                 steps.add(When.then(wait).inject(operation, 1));
@@ -82,16 +84,18 @@ final class CrashPlan {
             }
         }
         steps.add(When.then(wait).inject(restart(Target.Role.ALL), 1));
-        return new Strategy.Draft(stage.cluster().snapshotsOften() ? Flow.LASTING : Flow.FILLING, steps);
+        return new Strategy.Draft(
+                context.cluster().snapshotsOften() ? TrafficProfile.LASTING : TrafficProfile.FILLING, steps);
     }
 
     /** Strikes the step, lets the node write on, and makes it read its files once more. */
     void visit(FileStep step, Crash crash, boolean isLast) {
         boolean isAlone = crash == Crash.ERROR
-                || isSingle()
-                || (mayLoseAnyNode(stage, rules.promises()) && stage.choices().chance(0.4));
+                || context.size() == 1
+                || (mayLoseAnyNode(context, rules.promises())
+                        && context.choices().chance(Chance.CRASH_ONE_NODE));
         Target target = isAlone ? IT : Target.Role.ALL;
-        Fault fault = crash.of(target, stage.choices().between(1, 1_000_000), isStrict);
+        Fault fault = crash.of(target, context.choices().between(1, 1_000_000), isStrict);
         steps.add(reach(step, true).inject(fault, crash == Crash.ERROR ? patience() : 1));
         if (crash == Crash.ERROR) {
             // A store may stop serving after an error, so it is restarted. Its page cache goes too, since after a
@@ -99,11 +103,9 @@ final class CrashPlan {
             steps.add(When.instead(step.operation().equals("fsync") && map.isBusy(step) ? WRITING / 5 : 2 * WRITING)
                     .inject(restart(IT), 1));
         } else if (isLast || crash == Crash.TEAR) {
-            // Otherwise the next visit does this.
-            steps.add(
-                    isSingle()
-                            ? written().inject(restart(Target.Role.ALL), 1)
-                            : When.then(serving()).inject(restart(target), 1));
+            // Otherwise the next visit does this. A rare step may not come, and then names no node to restart.
+            Target nodes = context.size() == 1 || (isLast && !map.isBusy(step)) ? Target.Role.ALL : target;
+            steps.add((context.size() == 1 ? written() : When.then(serving())).inject(restart(nodes), 1));
         }
     }
 
@@ -112,16 +114,18 @@ final class CrashPlan {
         FaultWindow before = map.cause(step);
         Cause cause = Cause.of(before);
         When when = written();
-        long limit = patience();
+        // A step may never come, so the wait allows only for one recovery, if one precedes it.
+        long recovery = steps.isEmpty() && cause == Cause.LOAD
+                ? 0
+                : serving() + context.profile().restart();
+        long limit = Math.min(patience(), Millis.FILE_STEP_WAIT + recovery);
         if (before != null && cause == Cause.OPERATION && rehearsed.add(again(before))) {
             // Its second run meets the files of the first, also when a fresh cluster replays the episode.
             steps.add(when.inject(again(before), 1));
             when = When.then(WRITING);
         }
-        if (before != null
-                && cause == Cause.CRASH_POINT
-                && mayNest
-                && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
+        boolean nests = cause == Cause.CRASH_POINT && mayNest;
+        if (before != null && nests && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
             FileStep earlier = FileStep.parse(before.evidence().getOrDefault(FileStep.EVIDENCE, ""));
             steps.add(reach(earlier, false).inject(again(before), WRITING));
             when = When.with(WRITING * 2 / 3);
@@ -132,12 +136,10 @@ final class CrashPlan {
             steps.add(when.inject(quickest.of(Target.Role.ALL, 0, false), WRITING));
             when = cause == Cause.OPERATION ? written() : When.with(WRITING * 2 / 3);
         } else if (cause == Cause.ABSENCE && mayIsolate()) {
-            Target away = stage.repertoire().reportsLeader()
-                    ? Target.Role.LEADER
-                    : Target.of(stage.nodes().get(0));
-            steps.add(when.inject(new Isolate(away), 2 * stage.failover()));
+            Target away = Target.parse(context.repertoire().reportsLeader() ? "leader" : "n1");
+            steps.add(when.inject(new Isolate(away), 2 * context.failover()));
             when = When.with(0);
-            limit += 2 * stage.failover();
+            limit += 2 * context.failover();
         }
         if (before != null && cause == Cause.OPERATION) {
             steps.add(when.inject(again(before), 1));
@@ -147,7 +149,8 @@ final class CrashPlan {
             limit += Math.min(LONGEST_WAIT, map.interval(step));
         }
         // A step of a plan waits for one event only.
-        When armed = when.trigger() == null ? when : When.then(map.isBusy(step) ? serving() : WRITING);
+        long pause = map.isBusy(step) ? Math.min(serving(), Millis.FILE_STEP_WAIT) : WRITING;
+        When armed = when.trigger() == null ? when : When.then(pause);
         waiting += limit;
         return armed.on(Trigger.Event.FILE, step.text(), 0, limit);
     }
@@ -158,7 +161,7 @@ final class CrashPlan {
         if (steps.isEmpty()) {
             return When.then(0);
         }
-        if (stage.repertoire().events().contains(Trigger.Event.WRITE)) {
+        if (context.repertoire().events().contains(Trigger.Event.WRITE)) {
             return When.then(0).on(Trigger.Event.WRITE, WRITING / 2, limit);
         }
         return map.busiest()
@@ -173,31 +176,26 @@ final class CrashPlan {
 
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */
     Strategy.Draft finish() {
-        if (stage.cluster().nodes() == 3
-                && mayIsolate()
-                && (!isCostly() || stage.choices().chance(0.3))) {
-            long lag = stage.failover() + WRITING;
-            steps.add(When.then(stage.speed().restart().toMillis())
-                    .inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
+        double chance = rules.isAlone()
+                ? 1
+                : Chance.DEPEND_ON_DAMAGED + context.profile().ease();
+        if (context.size() == 3 && mayIsolate() && context.choices().chance(chance)) {
+            long lag = context.failover() + WRITING;
+            steps.add(When.then(context.profile().restart()).inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
             steps.add(When.instead(lag).inject(restart(IT), WRITING));
             steps.add(When.with(0).inject(new Isolate(Target.of(Alias.other(2))), lag, 20, patience()));
         }
-        return new Strategy.Draft(needsLoad ? Flow.FILLING : Flow.LASTING, steps);
+        return new Strategy.Draft(needsLoad ? TrafficProfile.FILLING : TrafficProfile.LASTING, steps);
     }
 
-    /** Whether restarts take so long that several visits would keep all other strategies waiting. */
-    boolean isCostly() {
-        return !rules.isAlone() && hasReplicas() && stage.speed().restart().toMillis() > SLOW_RESTART;
-    }
-
-    /** Whether the steps so far would waste much time if none of them came. */
+    /** Returns whether the steps so far would waste much time if none of them came. */
     boolean mayWaitLong() {
         return waiting > 3 * LONGEST_WAIT;
     }
 
-    /** Whether other nodes can make up for what one has lost. */
+    /** Returns whether other nodes can make up for what one has lost. */
     boolean hasReplicas() {
-        return !isSingle() && rules.promises().tolerates() != 0;
+        return context.size() > 1 && rules.promises().tolerates() != 0;
     }
 
     private Fault restart(Target target) {
@@ -205,24 +203,20 @@ final class CrashPlan {
     }
 
     private long serving() {
-        return WRITING + stage.serving();
+        return WRITING + context.serving();
     }
 
     private long patience() {
-        return 500 + 2 * serving() + (hasReplicas() ? stage.scale() : 0);
-    }
-
-    private boolean isSingle() {
-        return stage.cluster().nodes() == 1;
+        return 500 + 2 * serving() + (hasReplicas() ? context.scale() : 0);
     }
 
     private boolean mayIsolate() {
         return rules.promises().failsOverSafely()
-                && rules.promises().servesWithAnyMajority(stage.cluster().nodes())
-                && !stage.faults(FaultKind.ISOLATE).isEmpty();
+                && rules.promises().servesWithAnyMajority(context.size())
+                && !context.faults(FaultKind.ISOLATE).isEmpty();
     }
 
-    private static boolean mayLoseAnyNode(Stage stage, Promises promises) {
-        return stage.cluster().nodes() == 1 || !promises.failsOver() || promises.failsOverSafely();
+    private static boolean mayLoseAnyNode(DrawContext context, Promises promises) {
+        return context.size() == 1 || !promises.failsOver() || promises.failsOverSafely();
     }
 }

@@ -8,7 +8,11 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
-import dev.minos.scenario.internal.generate.Stage;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.shrink.CrashRecord;
@@ -26,16 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns the steps by which a store changes its files, and strikes each with each fault (after PACE, OSDI 2016). Every step
- * gets one fault before any gets a second, and rare steps come first.
+ * Learns the steps by which a store changes its files, and strikes each with each fault (after PACE, OSDI 2016). Every kind
+ * of step gets one fault before any gets a second, and rare steps come first.
  */
 public final class CrashPoints implements Strategy {
-
-    private static final double SHARE = 0.3;
-
-    /** Where chains of elections claim less. */
-    private static final double SHARE_WITHOUT_ELECTIONS = 0.45;
-
     private static final int VISITS = 6;
 
     /** Each visit costs a restart or two, and an episode should end before later writes hide what the first one did. */
@@ -59,7 +57,7 @@ public final class CrashPoints implements Strategy {
     private int withoutPower;
     private boolean hasVisitedCluster;
 
-    /** In the episode that ended last. */
+    /** The episode that ended last has struck a step. */
     private boolean hasStruck;
 
     /**
@@ -91,7 +89,7 @@ public final class CrashPoints implements Strategy {
         this.rules = rules;
     }
 
-    /** Whether a search of crash points owes faults of this kind. An isolation only leads to some steps. */
+    /** Returns whether a search of crash points owes faults of this kind. An isolation only leads to some steps. */
     public static boolean owes(FaultKind kind) {
         return kind == FaultKind.ADMIN || Stream.of(Crash.values()).anyMatch(crash -> crash.kind() == kind);
     }
@@ -104,14 +102,13 @@ public final class CrashPoints implements Strategy {
 
     /** A step may carry another kind of record each time, so one that has been struck is still worth some time. */
     @Override
-    public double share(Stage stage) {
-        boolean canRun = stage.cluster().needs().contains(Need.DISK)
-                && stage.repertoire().events().contains(Trigger.Event.FILE)
-                && !CrashPlan.crashes(stage, rules.promises()).isEmpty();
-        return canRun
-                ? (stage.elects() ? SHARE : SHARE_WITHOUT_ELECTIONS)
-                        * (!hasVisitedCluster && !stage.isSpare() ? 2 : hasMore(stage) ? 1 : 0.5)
-                : 0;
+    public double share(DrawContext context) {
+        boolean canRun = context.has(Need.DISK)
+                && context.repertoire().events().contains(Trigger.Event.FILE)
+                && !CrashPlan.crashes(context, rules.promises()).isEmpty();
+        double usual = context.elects() ? Share.CRASH_POINTS_BESIDE_CHAINS : Share.CRASH_POINTS;
+        double novelty = !hasVisitedCluster && !context.isSingleNode() ? 2 : hasMore(context) ? 1 : Decay.HALF;
+        return canRun ? usual * novelty * context.profile().crashYield() : 0;
     }
 
     @Override
@@ -119,41 +116,45 @@ public final class CrashPoints implements Strategy {
         return true;
     }
 
-    boolean hasMore(Stage stage) {
-        return !drawn.containsKey(new Setup(stage.cluster())) || visits(stage).anyMatch(visit -> tries(visit) == 0);
+    boolean hasMore(DrawContext context) {
+        return !drawn.containsKey(new Setup(context.cluster()))
+                || visits(context).anyMatch(visit -> tried.getOrDefault(visit, 0) == 0);
     }
 
     /** Snapshots repair damage, but they also have steps of their own. So the clusters take turns. */
     @Override
-    public ClusterSettings.Wish wish(Stage usual) {
-        int nodes = usual.cluster().nodes();
+    public ClusterRequirements requirements(DrawContext usual) {
+        int nodes = usual.size();
         Setup plain = new Setup(nodes == 1, false);
         Setup next = Stream.of(
                         new Setup(nodes == 1, usual.repertoire().options().contains("snapshot-every")), plain)
                 .filter(setup -> working.contains(setup) || drawn.getOrDefault(setup, 0) < 2)
                 .min(Comparator.comparingInt(setup -> drawn.getOrDefault(setup, 0) / 2))
                 .orElse(plain);
-        return new ClusterSettings.Wish(
-                nodes,
-                Set.of(Need.DISK),
-                next.snapshotsOften() ? ClusterSettings.Snapshots.FREQUENT : ClusterSettings.Snapshots.AS_SHIPPED);
+        return new ClusterRequirements(
+                nodes, Set.of(Need.DISK), next.snapshotsOften() ? Snapshots.FREQUENT : Snapshots.AS_SHIPPED);
     }
 
     @Override
-    public Draft draw(Stage stage) {
-        Setup setup = new Setup(stage.cluster());
+    public Draft draw(DrawContext context) {
+        Setup setup = new Setup(context.cluster());
         StepMap map = map(setup);
-        CrashPlan plan = new CrashPlan(stage, rules, map, crashes(stage));
+        CrashPlan plan = new CrashPlan(context, rules, map, crashes(context));
         int number = drawn.merge(setup, 1, Integer::sum);
         // Every episode on such disks shows steps, but only a survey is sure to show those of the operations.
         boolean showsOperations = number == 1
                 && (setup.isSingle() || drawn.size() == 1)
                 && !rules.operations().isEmpty();
-        if (showsOperations || visits(stage).findAny().isEmpty()) {
+        if (showsOperations || visits(context).findAny().isEmpty()) {
             return plan.survey(showsOperations);
         }
+        Map<String, Integer> attempts = new HashMap<>();
+        map.all()
+                .forEach(step ->
+                        attempts.merge(map.kind(step), visited.getOrDefault(step, 0) + map.misses(step), Integer::sum));
         Comparator<Visit> order = Comparator.comparingInt(
                         (Visit visit) -> triesEver(visit) + (map.isDispensable(visit.step()) ? 2 : 0))
+                .thenComparingInt(visit -> attempts.getOrDefault(map.kind(visit.step()), 0))
                 .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))
                 .thenComparing(visit -> map.isDoubtful(visit.step()))
                 .thenComparingInt(visit -> acted.getOrDefault(StepMap.action(visit.step()), 0))
@@ -161,24 +162,26 @@ public final class CrashPoints implements Strategy {
                 .thenComparing(visit -> !visit.step().text().matches(".*\\b(rename|truncate|delete) .*"));
         // The load that rare steps need would soon repair what a busy one loses, so every third episode has none.
         boolean isAllBusy = !plan.hasReplicas() && !setup.snapshotsOften() && number % 3 == 2;
-        long affordable =
-                RESTARTING_MILLIS / Math.max(1, stage.speed().restart().toMillis());
-        long count = Math.max(plan.isCostly() ? 1 : 2, Math.min(plan.hasReplicas() ? VISITS / 2 : VISITS, affordable));
+        long each = Math.max(1, context.profile().restart() * (plan.hasReplicas() ? 3 : 2) / 2);
+        long affordable = Math.max(RESTARTING_MILLIS, context.profile().faultTime()) / each;
+        long least = plan.hasReplicas() && !rules.isAlone() ? 1 : 2;
+        long count = Math.max(least, Math.min(plan.hasReplicas() ? VISITS / 2 : VISITS, affordable));
         List<Visit> visits = new ArrayList<>();
         for (long left = count; left > 0; left = plan.mayWaitLong() ? Math.min(1, left - 1) : left - 1) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
             boolean isBusy = count == 1
                     ? number % 3 == 1
                     : isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
-            Visit visit = visits(stage)
+            Visit visit = visits(context)
                     .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy)
                             .thenComparing(order))
                     .orElseThrow();
             count(visit, 1);
+            attempts.merge(map.kind(visit.step()), 1, Integer::sum);
             visits.add(visit);
             plan.visit(visit.step(), visit.crash(), left == 1);
         }
-        hasVisitedCluster |= !stage.isSpare();
+        hasVisitedCluster |= !context.isSingleNode();
         Draft draft = plan.finish();
         running.put(draft, visits);
         return draft;
@@ -190,9 +193,9 @@ public final class CrashPoints implements Strategy {
         running.remove(own);
     }
 
-    private Stream<Visit> visits(Stage stage) {
-        List<Crash> possible = crashes(stage);
-        Setup setup = new Setup(stage.cluster());
+    private Stream<Visit> visits(DrawContext context) {
+        List<Crash> possible = crashes(context);
+        Setup setup = new Setup(context.cluster());
         return map(setup)
                 .reachable()
                 .flatMap(step -> Crash.at(step).stream()
@@ -200,18 +203,14 @@ public final class CrashPoints implements Strategy {
                         .map(crash -> new Visit(step, crash, map(setup).isBusy(step) ? setup : null)));
     }
 
-    private List<Crash> crashes(Stage stage) {
-        List<Crash> all = CrashPlan.crashes(stage, rules.promises());
+    private List<Crash> crashes(DrawContext context) {
+        List<Crash> all = CrashPlan.crashes(context, rules.promises());
         return withoutPower > 0 && all.contains(Crash.KILL) ? List.of(Crash.KILL) : all;
-    }
-
-    private int tries(Visit visit) {
-        return tried.getOrDefault(visit, 0);
     }
 
     private int triesEver(Visit visit) {
         List<String> struck = earlier.getOrDefault(visit.step().text(), List.of());
-        return tries(visit) + (struck.contains(visit.verb()) ? 1 : 0);
+        return tried.getOrDefault(visit, 0) + (struck.contains(visit.verb()) ? 1 : 0);
     }
 
     private void count(Visit visit, int times) {
@@ -236,9 +235,8 @@ public final class CrashPoints implements Strategy {
         if (!run.faults().isEmpty()) {
             working.add(setup);
         }
-        List<String> strikes = new ArrayList<>(run.struck().stream()
-                .map(strike -> strike.replace(" strict at ", " at "))
-                .toList());
+        List<String> strikes = new ArrayList<>(run.struck());
+        strikes.replaceAll(strike -> strike.replace(" strict at ", " at "));
         for (Visit visit : running.getOrDefault(any.draft(), List.of())) {
             if (strikes.remove(visit.verb() + " at " + visit.step().text())) {
                 map(setup).struck(visit.step());

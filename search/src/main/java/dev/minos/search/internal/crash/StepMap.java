@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +23,11 @@ import org.jspecify.annotations.Nullable;
  * caused it. So each such fault is a guess, and when a step does not come, the next guess gets its turn.
  */
 final class StepMap {
+    private static final Pattern FILE_NAME = Pattern.compile("/.*?(\\.[^/]*)?$");
+
     private final Map<FileStep, Known> steps = new LinkedHashMap<>();
-    /** By path. */
+    private final Set<String> changedPaths = new HashSet<>();
+
     private final Map<String, Long> syncs = new HashMap<>();
 
     private long millis;
@@ -42,6 +47,8 @@ final class StepMap {
                 known.count += seen.count();
                 if (seen.step().operation().equals("fsync")) {
                     syncs.merge(seen.step().path(), seen.count(), Long::sum);
+                } else {
+                    changedPaths.add(seen.step().path());
                 }
                 // What comes far more often than faults needs none.
                 boolean isOfLoad = seen.count() > 10L * nodes * run.faults().size();
@@ -51,14 +58,31 @@ final class StepMap {
         }
     }
 
-    /** Those that are still worth waiting for, the rarest first. */
+    Set<FileStep> all() {
+        return steps.keySet();
+    }
+
+    /**
+     * Steps are of one kind if they do the same to files with the same top directory and extension, such as the tables
+     * of a database. All fsyncs that follow no change, as those of a whole directory at a start, are one kind.
+     */
+    String kind(FileStep step) {
+        FileStep before = FileStep.parse(step.previous());
+        boolean followsChange = !before.operation().equals("fsync") && changedPaths.contains(before.path());
+        String files = FILE_NAME.matcher(step.path()).replaceFirst("/$1");
+        return step.operation().equals("fsync") && !followsChange
+                ? "idle fsync"
+                : step.operation() + " " + files + " " + before.operation();
+    }
+
+    /** These steps are still worth waiting for, the rarest first. */
     Stream<FileStep> reachable() {
         return steps.keySet().stream()
                 .filter(step -> misses(step) <= of(step).guesses.size())
                 .sorted(Comparator.comparingLong(step -> of(step).count));
     }
 
-    /** Null for the load alone, which is also the last guess. */
+    /** Returns null for the load alone, which is also the last guess. */
     @Nullable
     FaultWindow cause(FileStep step) {
         List<Seen> guesses = List.copyOf(of(step).guesses.values());
@@ -70,14 +94,14 @@ final class StepMap {
         return millis / Math.max(1, of(step).count);
     }
 
-    /** Whether it is among the most frequent, which carry the clients' writes. */
+    /** Returns whether it is among the most frequent, which carry the clients' writes. */
     boolean isBusy(FileStep step) {
         return !isDispensable(step)
                 && steps.keySet().stream()
                         .allMatch(other -> of(other).count <= 3 * of(step).count || isDispensable(other));
     }
 
-    /** Whether its file is never synced, as a text log is not, while another is synced all the time. */
+    /** Returns whether its file is never synced, as a text log is not, while another is synced all the time. */
     boolean isDispensable(FileStep step) {
         return step.operation().equals("write")
                 && step.previous().equals(action(step))
@@ -85,7 +109,7 @@ final class StepMap {
                 && syncs.values().stream().anyMatch(count -> count * 1_000 > millis);
     }
 
-    /** Whether it may have come only by an accident of timing, or only once in a node's life. */
+    /** Returns whether it may have come only by an accident of timing, or only once in a node's life. */
     boolean isDoubtful(FileStep step) {
         Cause cause = Cause.of(cause(step));
         boolean isVariant = !Set.of("write", "fsync").contains(step.operation())

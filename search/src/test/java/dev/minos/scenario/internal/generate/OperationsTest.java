@@ -8,7 +8,6 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Target.Role;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.system.internal.spi.Promises;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,6 @@ final class OperationsTest {
             false,
             Promises.DEFAULT);
     private static final ClusterSettings THREE = new ClusterSettings(3, Map.of(), Set.of());
-    private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final Operations operations = new Operations(List.of(
             new AdminFault("compact", Role.ONE),
@@ -38,7 +36,7 @@ final class OperationsTest {
         Generator generator = new Generator(repertoire, 1);
         return IntStream.range(0, 200)
                 .mapToObj(i -> new Plan(generator
-                        .draw(i, cluster, Generator.Speed.assumed(SECOND, SECOND), operations::draw)
+                        .draw(i, cluster, StoreProfile.assumed(1_000, 1_000, 1_000), operations::draw)
                         .draft()
                         .steps()))
                 .toList();

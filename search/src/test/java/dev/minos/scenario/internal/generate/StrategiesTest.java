@@ -12,6 +12,7 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.internal.spi.Promises;
 import java.nio.file.Path;
@@ -40,8 +41,8 @@ final class StrategiesTest {
             false,
             Promises.DEFAULT);
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Generator.Speed LIGHT = Generator.Speed.assumed(Duration.ofMillis(400), SECOND);
-    private static final Generator.Speed HEAVY = Generator.Speed.assumed(SECOND, SECOND);
+    private static final StoreProfile LIGHT = StoreProfile.assumed(400, 400, 1_000);
+    private static final StoreProfile HEAVY = StoreProfile.assumed(1_000, 1_200, 1_000);
     private static final ClusterSettings DISKS =
             new ClusterSettings(3, Map.of("snapshot-every", "20"), Set.of(Need.DISK));
     private static final RunEvents.Event TAKEN = new RunEvents.Event("snapshot", "n2", "taking a snapshot", 0, 1);
@@ -55,7 +56,7 @@ final class StrategiesTest {
     private static Strategy.Outcome outcome(Scenario scenario, RunEvents.Event... events) {
         List<RunEvents.Strike> strikes = List.of(new RunEvents.Strike(1, "isolate n2", Set.of()));
         return new Strategy.Outcome(
-                new Strategy.Draft(Flow.USUAL, scenario.plan().steps()),
+                new Strategy.Draft(TrafficProfile.USUAL, scenario.plan().steps()),
                 scenario,
                 Path.of(""),
                 new RunEvents(List.of(events), strikes, Set.of()),
@@ -65,13 +66,13 @@ final class StrategiesTest {
 
     /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
     private List<Scenario> untried(
-            Strategy strategy, ClusterSettings cluster, Generator.Speed speed, RunEvents.Event... events) {
-        Stage stage = generator.stage(cluster, speed);
+            Strategy strategy, ClusterSettings cluster, StoreProfile profile, RunEvents.Event... events) {
+        DrawContext context = generator.context(cluster, profile);
         List<Scenario> all = new ArrayList<>();
-        double raised = strategy.share(stage);
-        while (all.size() < 100 && raised > 0 && strategy.share(stage) == raised) {
+        double raised = strategy.share(context);
+        while (all.size() < 100 && raised > 0 && strategy.share(context) == raised) {
             Scenario scenario =
-                    generator.draw(all.size(), cluster, speed, strategy::draw).scenario();
+                    generator.draw(all.size(), cluster, profile, strategy::draw).scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
             assertNull(scenario.misfit());
             all.add(scenario);
@@ -149,11 +150,11 @@ final class StrategiesTest {
     @Test
     void aLagWaitsForTheOneBeforeItAndAfterAReceiptTheReceiverCrashesThreeTimes() {
         Lag lag = new Lag();
-        Stage stage = generator.stage(DISKS, LIGHT);
+        DrawContext context = generator.context(DISKS, LIGHT);
         lag.dropped(generator.draw(1, DISKS, LIGHT, lag::draw).draft());
-        assertTrue(lag.share(stage) > 0);
+        assertTrue(lag.share(context) > 0);
         Scenario first = generator.draw(1, DISKS, LIGHT, lag::draw).scenario();
-        assertEquals(0, lag.share(stage));
+        assertEquals(0, lag.share(context));
         assertTrue(lag.ended(outcome(first, receipt("n2"))));
 
         List<Scenario> later = untried(lag, DISKS, LIGHT);
@@ -165,13 +166,13 @@ final class StrategiesTest {
 
     @Property(tries = 10)
     void successiveCrashesOfAReceiverFallIntoSuccessiveSlowFsyncs(@ForAll long seed) {
-        for (Generator.Speed speed : List.of(LIGHT, HEAVY)) {
+        for (StoreProfile profile : List.of(LIGHT, HEAVY)) {
             Generator seeded = new Generator(ALL, seed);
             Lag lag = new Lag();
-            lag.ended(outcome(seeded.draw(0, DISKS, speed, lag::draw).scenario(), receipt("n2")));
+            lag.ended(outcome(seeded.draw(0, DISKS, profile, lag::draw).scenario(), receipt("n2")));
             List<Long> fsyncs = new ArrayList<>();
             for (int number = 1; number <= 5; number++) {
-                Scenario crash = seeded.draw(number, DISKS, speed, lag::draw).scenario();
+                Scenario crash = seeded.draw(number, DISKS, profile, lag::draw).scenario();
                 fsyncs.add(crash.triggers().get(0).delay().toMillis() / 100);
             }
             assertEquals(List.of(0L, 1L, 2L, 3L, 0L), fsyncs);
@@ -185,7 +186,9 @@ final class StrategiesTest {
         assertEquals(List.of(), untried(bystander, new ClusterSettings(5, Map.of(), Set.of(Need.PACKETS)), HEAVY));
 
         List<Scenario> all = untried(
-                bystander, generator.cluster(1, 0, HEAVY, bystander.wish(generator.stage(DISKS, HEAVY))), HEAVY);
+                bystander,
+                generator.cluster(1, 0, HEAVY, bystander.requirements(generator.context(DISKS, HEAVY))),
+                HEAVY);
 
         assertEquals(1, all.size());
         assertFalse(all.get(0).nodeOptions().containsKey("snapshot-every"));
@@ -240,8 +243,35 @@ final class StrategiesTest {
     void theClosingRestartWaitsForALatentFaultThatOutlastsTheLastStep() {
         Plan.Step stop = When.then(0).inject(Fault.parse("stop n1"), 2_000);
         Fault pause = Fault.parse("pause n2");
-        assertEquals(1_600, Composer.overhang(List.of(stop, When.with(100).inject(pause, 300))));
-        assertEquals(0, Composer.overhang(List.of(stop, When.instead(100).inject(pause, 300))));
-        assertEquals(0, Composer.overhang(List.of(stop, When.then(100).inject(pause, 300))));
+        DrawContext context = generator.context(DISKS, LIGHT);
+        Map.of(When.with(100), 1_600L + LIGHT.restart(), When.instead(100), 0L, When.then(100), 0L)
+                .forEach((when, expected) -> assertEquals(
+                        expected, context.overhang(List.of(stop, when.inject(pause, 300)), Composer.LATENT::contains)));
+    }
+
+    @Test
+    void aCostlyFinalCheckIsSharedByMoreFaults() {
+        StoreProfile costly = LIGHT.after(Map.of(Measure.CHECK, 8_000L));
+        ClusterSettings plain = ClusterSettings.plain(ALL);
+        for (Strategy strategy : List.of(new Combinations(), new Chains())) {
+            int few = 0;
+            int many = 0;
+            for (int draw = 0; draw < 30; draw++) {
+                few += strategy.draw(generator.context(plain, LIGHT)).steps().size();
+                many += strategy.draw(generator.context(plain, costly)).steps().size();
+            }
+            assertTrue(many > 2 * few, strategy + ": " + many + " and " + few);
+        }
+    }
+
+    @Test
+    void noRoundIsAddedAfterHarmThatOnlyTheFinalCheckShows() {
+        DrawContext context = generator.context(DISKS, LIGHT.after(Map.of(Measure.CHECK, 8_000L)));
+        for (String fault : List.of("isolate n1", "disk-full n1", "stop n1", "wipe n1", "flip-bit n1")) {
+            assertEquals(
+                    fault.startsWith("isolate"),
+                    context.hasRoomAfter(List.of(When.then(0).inject(Fault.parse(fault), 100))),
+                    fault);
+        }
     }
 }

@@ -15,6 +15,7 @@ import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
@@ -26,18 +27,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class CrashPointsTest {
     private static final Duration QUICK = Duration.ofMillis(300);
-    private static final Generator.Speed SPEED = new Generator.Speed(QUICK, QUICK, QUICK, QUICK, QUICK, true);
+    private static final StoreProfile SPEED = StoreProfile.assumed(300, 300, 300);
     private static final ClusterSettings DISKS = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
     private static final String APPEND = "write log following fsync log";
     private static final String RENAME = "rename a following create b";
@@ -100,6 +103,34 @@ final class CrashPointsTest {
     }
 
     @Test
+    void eachKindOfStepIsStruckBeforeTheOtherFilesOfAKind() throws IOException {
+        List<String> distinct = List.of(
+                "write control following fsync control",
+                "fsync control following write control",
+                "write db/a.index following fsync db/a.index");
+        Map<String, Integer> counts = new LinkedHashMap<>(Map.of(APPEND, 9_000));
+        for (int table = 0; table < 100; table++) {
+            String path = "db/" + "t".repeat(table + 1) + ".rows";
+            counts.put("write " + path + " following fsync " + path, 70);
+            counts.put("fsync " + path + " following write " + path, 70);
+            counts.put("fsync " + "d".repeat(table + 1) + " following start", 70);
+        }
+        distinct.forEach(step -> counts.put(step, 90));
+        Files.writeString(
+                run.resolve(RunEvents.STEPS),
+                counts.entrySet().stream()
+                        .map(step -> "\"%s\": {\"count\": %d}".formatted(step.getKey(), step.getValue()))
+                        .collect(Collectors.joining(",", "{", "}")));
+        CrashPoints points = points(Promises.DEFAULT);
+        Set<String> early = new HashSet<>();
+        for (int episode = 0; episode < 4; episode++) {
+            early.addAll(awaited(ran(points, true)));
+        }
+
+        assertTrue(early.containsAll(distinct), early::toString);
+    }
+
+    @Test
     void aStepThatNeverComesIsGivenUp() throws IOException {
         CrashPoints points = points(Promises.DEFAULT);
         Set<String> early = new HashSet<>();
@@ -125,7 +156,7 @@ final class CrashPointsTest {
         Generator.Episode survey = generator.draw(0, DISKS, SPEED, points::draw);
         points.learn(new Strategy.Outcome(survey.draft(), survey.scenario(), run, RunEvents.read(run), QUICK, true));
         List<Scenario> all = new ArrayList<>();
-        while (all.size() < 20 && points.hasMore(generator.stage(DISKS, SPEED))) {
+        while (all.size() < 20 && points.hasMore(generator.context(DISKS, SPEED))) {
             Scenario scenario =
                     generator.draw(all.size(), DISKS, SPEED, points::draw).scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
@@ -162,8 +193,8 @@ final class CrashPointsTest {
     @Test
     void aPrimaryThatIsNeverReplacedLeavesMoreTimeForCrashPoints() {
         Promises primary = new Promises(false, 1, Set.of(Hazard.values()));
-        assertEquals(0.6, points(Promises.DEFAULT).share(generator.stage(DISKS, SPEED)));
-        assertEquals(0.9, points(primary).share(generator(primary).stage(DISKS, SPEED)));
+        assertEquals(0.6, points(Promises.DEFAULT).share(generator.context(DISKS, SPEED)));
+        assertEquals(0.9, points(primary).share(generator(primary).context(DISKS, SPEED)));
     }
 
     @Test
@@ -171,9 +202,9 @@ final class CrashPointsTest {
         CrashPoints points = points(Promises.DEFAULT);
         ran(points, true);
         for (int draft = 0; draft < 20; draft++) {
-            points.dropped(points.draw(generator.stage(DISKS, SPEED)));
+            points.dropped(points.draw(generator.context(DISKS, SPEED)));
         }
-        assertTrue(points.hasMore(generator.stage(DISKS, SPEED)));
+        assertTrue(points.hasMore(generator.context(DISKS, SPEED)));
     }
 
     @Test
@@ -206,7 +237,7 @@ final class CrashPointsTest {
         assertTrue(untried(new Promises(true, 1, Set.of(Hazard.CRASH, Hazard.POWER_FAILURE)))
                         .size()
                 > 1);
-        assertEquals(0, points(new Promises(true, 1, Set.of())).share(generator.stage(DISKS, SPEED)));
+        assertEquals(0, points(new Promises(true, 1, Set.of())).share(generator.context(DISKS, SPEED)));
     }
 
     @Test

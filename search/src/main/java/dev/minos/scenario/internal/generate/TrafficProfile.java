@@ -3,13 +3,14 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** How requests must arrive for some faults to meet them. It applies to every built-in workload. */
-public enum Flow {
+public enum TrafficProfile {
     USUAL(1),
     /** Clients that give up early, and so notice the end of a failover at once. */
     IMPATIENT(1),
@@ -33,14 +34,14 @@ public enum Flow {
     private static final OperationKind READ = OperationKind.of("read");
     private static final OperationKind STRONG = READ.inMode("consistent");
 
-    /** Of the usual rates, in a workload other than registers. */
+    /** It scales the usual rates of a workload other than registers. */
     private final double factor;
 
-    Flow(double factor) {
+    TrafficProfile(double factor) {
         this.factor = factor;
     }
 
-    /** Whether its clients take all the processor time that they can get. */
+    /** Returns whether its clients take all the processor time that they can get. */
     public boolean saturates() {
         return this == BURST || this == DENSE;
     }
@@ -51,7 +52,7 @@ public enum Flow {
     }
 
     /** @param usual the clients as their source has drawn them */
-    List<ClientGroup> groups(Workload usual, Stage stage) {
+    List<ClientGroup> groups(Workload usual, DrawContext context) {
         if (!usual.kind().isOfRegisters()) {
             boolean racesCommits = this == DENSE && Pairs.Kind.of(usual.kind().word()) == Pairs.Kind.TRANSACTIONS;
             int crowd = this == SPREAD ? 2 : racesCommits ? 3 : 1;
@@ -59,18 +60,21 @@ public enum Flow {
                     .map(group -> new ClientGroup(group.clients() * crowd, group.rate(), group.mix()))
                     .toList();
         }
-        int nodes = stage.cluster().nodes();
+        int nodes = context.size();
         int count = Math.max(3, nodes);
         Map<OperationKind, Integer> mixed = usual.groups().get(0).mix();
         Map<OperationKind, Integer> writes = Map.of(WRITE, 1);
+        Map<OperationKind, Integer> racing =
+                Map.of(WRITE, 3, OperationKind.of("cas"), 4, OperationKind.of("delete"), 1, STRONG, 4);
         Map<OperationKind, Integer> reads = Map.of(STRONG, 1);
         ClientGroup weak = new ClientGroup(
                 count, saturates() ? 20 : 10, Map.of(READ.inMode("default"), 1, READ.inMode("stale"), 1));
         return switch (this) {
             case USUAL, IMPATIENT -> usual.groups();
             case SPREAD -> {
-                int writers =
-                        nodes * stage.choices().leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), 0.6);
+                int writers = nodes
+                        * context.choices()
+                                .leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), Decay.MILD);
                 // The clients of a group send at the same moments, so the rates have no common divisor.
                 yield List.of(
                         new ClientGroup(writers, 13, mixed),
@@ -78,7 +82,7 @@ public enum Flow {
                         new ClientGroup(writers, 5, writes),
                         new ClientGroup(writers, 3, writes),
                         // A deposed leader that lingers should get more reads.
-                        new ClientGroup(nodes, stage.cluster().isRelaxed() ? 61 : 23, reads),
+                        new ClientGroup(nodes, context.cluster().isRelaxed() ? 61 : 23, reads),
                         new ClientGroup(2 * nodes, 11, reads),
                         weak);
             }
@@ -95,10 +99,7 @@ public enum Flow {
             // In closed loops, since clients with a rate rarely meet.
             case BURST, DENSE ->
                 List.of(
-                        new ClientGroup(
-                                2 * count,
-                                0,
-                                Map.of(WRITE, 3, OperationKind.of("cas"), 4, OperationKind.of("delete"), 1, STRONG, 4)),
+                        new ClientGroup(2 * count, 0, racing),
                         new ClientGroup(2 * count, 0, Map.of(OperationKind.of("racing-cas"), 9, WRITE, 1)),
                         new ClientGroup(count, 0, reads),
                         weak);

@@ -1,0 +1,195 @@
+package dev.minos.scenario.internal.generate;
+
+import dev.minos.fault.Alias;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.system.internal.spi.Promises;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** The store and the cluster for which an episode is drawn. Plain numbers are milliseconds. */
+public record DrawContext(
+        Repertoire repertoire, ClusterSettings cluster, StoreProfile profile, Choices choices, Pairs pairs) {
+    public int size() {
+        return cluster.nodes();
+    }
+
+    public boolean has(Need need) {
+        return cluster.needs().contains(need);
+    }
+
+    public long failover() {
+        return profile.failover();
+    }
+
+    /** The scale is the failover time up to a limit, for times that need not outlast a failover. */
+    public long scale() {
+        return Math.min(failover(), Generator.LONGEST_SCALE_MILLIS);
+    }
+
+    /** The search may use these faults, and the cluster supports them. */
+    public List<FaultTemplate> faults() {
+        return repertoire.faults().stream().filter(cluster::supports).toList();
+    }
+
+    /** These faults may strike at any time. Only at a held file operation does a torn write leave sectors atomic. */
+    List<FaultTemplate> anytimeFaults() {
+        return faults(fault -> fault.kind() != FaultKind.TORN_WRITE);
+    }
+
+    public List<FaultTemplate> faults(Predicate<FaultTemplate> test) {
+        return faults().stream().filter(test).toList();
+    }
+
+    List<FaultTemplate> anytimeFaults(Predicate<FaultTemplate> test) {
+        return anytimeFaults().stream().filter(test).toList();
+    }
+
+    public List<FaultTemplate> faults(FaultKind kind) {
+        return faults().stream().filter(fault -> fault.kind() == kind).toList();
+    }
+
+    /** Roles in place of names, the leader first, so that a plan does the same if another node leads. */
+    public List<String> nodes() {
+        return IntStream.range(0, cluster.nodes())
+                .mapToObj(i -> !repertoire.reportsLeader() || cluster.nodes() == 1
+                        ? "n" + (repertoire.carriesMessages() ? i : i + 1)
+                        : i == 0 ? Alias.FIRST_LEADER : Alias.follower(i))
+                .toList();
+    }
+
+    /** A single node stands in for the others. */
+    List<String> others(String node) {
+        return Choices.preferring(nodes(), name -> !name.equals(node));
+    }
+
+    public String other(String node) {
+        return choices.any(others(node));
+    }
+
+    public Fault aim(FaultTemplate fault, String node) {
+        return fault.at(node, other(node), failover(), choices);
+    }
+
+    /** Returns whether this is a single node of a store that also runs on more. */
+    public boolean isSingleNode() {
+        return cluster.nodes() == 1 && Collections.max(repertoire.sizes()) > 1;
+    }
+
+    /** Returns whether the store holds elections, so that faults around them deserve much of the time. */
+    public boolean elects() {
+        return repertoire.failsOver()
+                && repertoire.reportsLeader()
+                && repertoire.sizes().get(0) > 1;
+    }
+
+    /** A node should take writes this long after its start. */
+    public long serving() {
+        return profile.restart() + (repertoire.reportsLeader() ? profile.election() : 0);
+    }
+
+    /** A step begins after a pause, once the store has taken writes again for so long. */
+    When afterWrites(long pause, long millis) {
+        return repertoire.events().contains(Trigger.Event.WRITE)
+                ? When.then(pause).on(Trigger.Event.WRITE, millis, 3_000 + 2 * serving() + 2 * failover())
+                : When.then(pause + serving() + millis);
+    }
+
+    /** Those of a kill, a power failure and a stop that the search may use on one node, and the store survives on all. */
+    List<FaultTemplate> crashes() {
+        boolean survives = repertoire.promises().survives().contains(Promises.Hazard.CRASH);
+        return anytimeFaults(
+                one -> survives && one.shape() == Shape.NODE && one.effect().restarts() && !one.losesData());
+    }
+
+    /** A Maelstrom store reports no leader, but its messages show one. */
+    public boolean aimsAtBusiest() {
+        return repertoire.carriesMessages()
+                && sample(repertoire.mainWorkload()).workload().kind().takesFreshKeys();
+    }
+
+    /** The cluster supports these workloads. All but registers need a single group. */
+    public List<String> workloads() {
+        return Choices.preferring(
+                List.copyOf(repertoire.workloads().keySet()),
+                name -> !cluster.options().containsKey("groups") || name.equals(WorkloadSource.REGISTERS));
+    }
+
+    public boolean canAccompany(String workload) {
+        return WarmCluster.canAccompany(sample(workload));
+    }
+
+    /** Returns whether the store fails over, and a chain of its failovers fits into an episode. */
+    boolean affordsFailovers() {
+        return profile.failsOver() && repertoire.failsOver() && 6 * failover() < Millis.LONGEST_CHAIN;
+    }
+
+    /** Estimates the time that these steps take. */
+    public long cost(List<Plan.Step> steps) {
+        return end(steps, index -> true);
+    }
+
+    /** Estimates the time by which faults of these kinds outlast the last step. */
+    long overhang(List<Plan.Step> steps, Predicate<FaultKind> counts) {
+        long latest =
+                end(steps, index -> counts.test(FaultKind.of(steps.get(index).fault())));
+        return Math.max(0, latest - end(steps, index -> index == steps.size() - 1));
+    }
+
+    private long end(List<Plan.Step> steps, IntPredicate counts) {
+        long start = 0;
+        long end = 0;
+        long latest = 0;
+        // The steps that run with each other form a group, which the next step may still end early.
+        long groupEnd = 0;
+        for (int index = 0; index < steps.size(); index++) {
+            Plan.Step step = steps.get(index);
+            if (step.start() != Plan.Start.WITH) {
+                latest = Math.max(latest, step.start() == Plan.Start.INSTEAD ? 0 : groupEnd);
+                groupEnd = 0;
+            }
+            Trigger on = step.trigger();
+            start = step.at().toMillis()
+                    + (step.start() == Plan.Start.AT ? 0 : step.start() == Plan.Start.THEN ? end : start);
+            // An event is expected within a quarter of the time that a step waits for it.
+            start += on == null || on.limit() == null
+                    ? 0
+                    : on.limit().dividedBy(4).plus(on.delay()).toMillis();
+            end = start
+                    + step.hold().toMillis()
+                    + (step.until() == null ? 0 : Millis.WRITE * step.until().writes());
+            boolean restarts = FaultKind.of(step.fault()).impact().mayRestartNodes();
+            end += restarts ? Math.max(profile.restart(), profile.nodeStart()) : 0;
+            groupEnd = Math.max(groupEnd, counts.test(index) ? end : 0);
+        }
+        return Math.max(latest, groupEnd);
+    }
+
+    /** More faults may follow until the final check is paid for, unless they could repair harm that only it shows. */
+    boolean hasRoomAfter(List<Plan.Step> steps) {
+        return cost(steps) < profile.faultTime()
+                && steps.stream()
+                        .map(step -> FaultKind.of(step.fault()))
+                        .noneMatch(kind -> Composer.LATENT.contains(kind) || Composer.takesAMember(kind));
+    }
+
+    /** Clients of the workload, for which no choice is counted. */
+    Scenario sample(String workload) {
+        return source(workload).draw(cluster.nodes(), failover(), new Choices());
+    }
+
+    WorkloadSource source(String workload) {
+        return Objects.requireNonNull(repertoire.workloads().get(workload));
+    }
+}
