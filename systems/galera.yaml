@@ -67,6 +67,14 @@ init:
 command: [sh, start.sh]
 first: [--wsrep-new-cluster]
 again: []
+# A node is left out of the cluster after evs.suspect_timeout, 5 s by default. Whole seconds make it at least 2 s for a range,
+# which is several of the periods below. The argument replaces the line in my.cnf.
+election-timeout: {default: 5s..5s, tick: 1s}
+options:
+  election-timeout:
+    - "--wsrep-provider-options=gmcast.listen_addr=tcp://{group};ist.recv_addr={ist};gcache.size=16M;\
+      evs.suspect_timeout=PT{election-max-ticks}S;evs.keepalive_period=PT0.3S;evs.join_retrans_period=PT0.3S;\
+      evs.inactive_check_period=PT0.2S"
 
 url: jdbc:mariadb://{sql}/minos
 properties: {user: minos, createDatabaseIfNotExist: 'true'}
