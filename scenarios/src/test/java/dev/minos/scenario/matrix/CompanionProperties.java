@@ -11,6 +11,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trees;
+import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
@@ -313,6 +314,7 @@ final class CompanionProperties {
                                 case "isAlive" -> true;
                                 case "pid" -> 1L;
                                 case "log" -> Path.of("/dev/null");
+                                case "lives" -> new ProcessLog(Path.of("/dev/null"));
                                 default -> false;
                             });
                 }
