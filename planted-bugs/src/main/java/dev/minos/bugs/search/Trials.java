@@ -1,5 +1,7 @@
 package dev.minos.bugs.search;
 
+import dev.minos.checker.internal.monitor.Subject;
+import dev.minos.testbed.internal.Trial;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.bugs.Bugs;
@@ -183,14 +185,14 @@ record Trials(Path directory, @Nullable Path results, int replays) {
 
         /** Tests of a minute each on five fresh nodes, with the search's clients of registers, until one fails. */
         void baseline(long seed) throws IOException, InterruptedException {
-            Generator generator =
-                    new Generator(Repertoire.complete(Catalogue::scenario).withFaults(List.of()), seed);
+            Repertoire repertoire = Repertoire.complete(Catalogue::scenario).withFaults(List.of());
+            Generator generator = new Generator(repertoire, seed);
             ClusterSettings cluster = new ClusterSettings(JepsenNemesis.NODES, Map.of(), Set.of());
             long tests = 0;
             while (goesOn()) {
                 Generator.Episode drawn =
                         generator.episode(++tests, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, 1);
-                if (!drawn.workload().equals(generator.mainWorkload())) {
+                if (!drawn.workload().equals(repertoire.mainWorkload())) {
                     // The store may lack what the others need.
                     continue;
                 }
