@@ -1,7 +1,5 @@
 package dev.minos.bugs.search;
 
-import dev.minos.checker.internal.monitor.Subject;
-import dev.minos.testbed.internal.Trial;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.bugs.Bugs;
