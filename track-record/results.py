@@ -84,11 +84,14 @@ class Outcome:
     keys: frozenset[str] = frozenset()
 
 
+NOT_SEARCHED = Outcome("not searched", [], 0)
+
+
 def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozenset()) -> Outcome:
     """`hiding` has the keys of the bug in the subject. Another finding with such a key would hide it in a control."""
     own = [r for r in results if (r["row"], r["side"], r["version"]) == (store.row, store.side, store.label())]
     if not own:
-        return Outcome("not searched", [], 0)
+        return NOT_SEARCHED
     times, tested = [], []
     others: dict[str, str] = {}
     for result in own:
@@ -118,9 +121,10 @@ def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozen
 
 def table(rows: list[Row], results: list[Result]) -> str:
     lines = ["| system | version | bug | time to find | command | result of the control |", "|---" * 6 + "|"]
-    score = 0
+    score = searched = 0
     for row in rows:
         subject, control_text = outcome(row.subject, results), "none"
+        searched += row.published and subject != NOT_SEARCHED
         if row.control:
             control = outcome(row.control, results, subject.keys)
             control_text = f"{row.control.label()}: {control.text}"
@@ -128,8 +132,10 @@ def table(rows: list[Row], results: list[Result]) -> str:
             score += (row.published and not control.found_after
                       and max(soonest, 1) <= min(LIMIT_SECONDS, control.longest_test_seconds))
         keys = row.subject.keys
-        cells = [keys["system"], row.subject.label(), keys.get("bug", "any"), subject.text,
+        cells = [keys["system"], row.subject.label(), keys.get("bug", "any"),
+                 subject.text + (" (set aside)" if keys.get("set-aside") else ""),
                  f"`track-record/run.py search {row.name}`", control_text]
         lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
-    published = sum(row.published for row in rows)
-    return "\n".join(lines) + f"\n\n{score} of {published} published bugs were found, and not in their controls."
+    remaining = sum(row.published for row in rows) - searched
+    return ("\n".join(lines) + f"\n\n{score} of {searched} published bugs were found, and not in their controls."
+            + (f" The search is not measured for {remaining} more." if remaining else ""))

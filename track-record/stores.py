@@ -61,7 +61,7 @@ def read_rows() -> dict[str, Row]:
         for name, keys in members.items():
             if "like" in keys:
                 other_group, other = keys["like"].split(".")
-                own = ("bug", "shows", "subject", "control")
+                own = ("bug", "shows", "set-aside", "subject", "control")
                 keys = {key: value for key, value in groups[other_group][other].items() if key not in own} | keys
             control = _store(name, "control", keys) if "control" in keys else None
             rows[name] = Row(name, group == "published", _store(name, "subject", keys), control)
@@ -96,7 +96,7 @@ def install(store: Store, work: Path) -> tuple[Path, dict[str, str]]:
         path = [str(prefix / "usr/bin"), str(prefix / "usr/sbin")]
     if "debian" in keys:
         _debian(keys["debian"], None if "maven" in keys else keys["version"])
-    environment = os.environ | {"PATH": ":".join(path + [os.environ["PATH"]])}
+    environment = os.environ | keys.get("environment", {}) | {"PATH": ":".join(path + [os.environ["PATH"]])}
     return directory, environment | ({keys["home"]: str(directory)} if "home" in keys else {})
 
 

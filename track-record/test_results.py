@@ -99,6 +99,21 @@ class ResultsTest(unittest.TestCase):
         self.assertEqual("0 of 1", self.score(found, blind))
         self.assertEqual("1 of 1", self.score(found, blind, searched(CONTROL)))
 
+    def test_a_row_that_was_not_searched_is_no_miss(self) -> None:
+        text = table([ETCD, ROWS["redis-10737"]], [searched(ETCD.subject, LOSS), searched(CONTROL)])
+        self.assertIn("| not searched (set aside) |", text)
+        self.assertEqual("1 of 1 published bugs were found, and not in their controls. "
+                         "The search is not measured for 1 more.", text.splitlines()[-1])
+
+    def test_a_row_is_not_set_aside_because_it_is_like_one_that_is(self) -> None:
+        self.assertIn("set-aside", ROWS["rocksdb-6949"].subject.keys)
+        self.assertNotIn("set-aside", ROWS["rocksdb-6288"].subject.keys)
+
+    def test_every_scenario_belongs_to_a_row_with_a_control(self) -> None:
+        names = {file.stem for file in Path(__file__).with_name("scenarios").iterdir()}
+        self.assertTrue(names)
+        self.assertLessEqual(names, {row.name for row in ROWS.values() if row.control})
+
     def test_a_late_finding_does_not_count(self) -> None:
         late = searched(ETCD.subject, LOSS | {"seconds": 601})
         self.assertEqual("0 of 1", self.score(late, searched(CONTROL, seconds=900)))
