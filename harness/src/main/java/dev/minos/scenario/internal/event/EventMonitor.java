@@ -72,10 +72,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final Map<String, String> fixed = new ConcurrentHashMap<>();
     private final List<Thread> followers = new ArrayList<>();
     private final List<Disk> disks = new ArrayList<>();
-
-    /** By the text of each step, its count and its first time. Guarded by itself. */
-    private final ObjectNode steps = JsonNodeFactory.instance.objectNode();
-
+    private final StepCounts steps = new StepCounts();
     private final AtomicInteger turns = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -141,7 +138,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         if (disk != null && disk.observe((operation, path) -> log.happened(Event.FILE, node, operation + " " + path))) {
             disks.add(disk);
             listen(disk, step -> {
-                count(step, 1);
+                steps.add(step, clock.getAsLong());
                 return log.happened(Event.FILE, node, FileStep.BEFORE + step.text());
             });
         }
@@ -155,19 +152,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private void listen(Disk disk, @Nullable Function<FileStep, BooleanSupplier> listener) {
         DiskSteps source = disk.steps();
         if (source != null) {
-            source.listen(listener).forEach(earlier -> count(earlier, 0));
-        }
-    }
-
-    private void count(FileStep step, int times) {
-        synchronized (steps) {
-            if (steps.size() < DiskSteps.MOST_STEPS || steps.has(step.text())) {
-                ObjectNode facts = steps.withObjectProperty(step.text());
-                facts.put("count", facts.path("count").asLong() + times);
-                if (times > 0 && !facts.has("first")) {
-                    facts.put("first", clock.getAsLong());
-                }
-            }
+            source.listen(listener).forEach(steps::addEarlier);
         }
     }
 
@@ -315,7 +300,7 @@ public final class EventMonitor implements Events, AutoCloseable {
             }
         }
         if (!disks.isEmpty()) {
-            Files.writeString(directory.resolve(RunEvents.STEPS), steps.toPrettyString() + "\n");
+            Files.writeString(directory.resolve(RunEvents.STEPS), steps.json().toPrettyString() + "\n");
         }
         ObjectNode rare = JsonNodeFactory.instance.objectNode();
         templates.rare().forEach(rare::put);

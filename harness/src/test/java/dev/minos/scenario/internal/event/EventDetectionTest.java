@@ -10,6 +10,8 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,22 @@ final class EventDetectionTest {
 
     private static NodeStatus status(String node, String role, long term) {
         return new NodeStatus(node, role, null, term, 0, 0, true);
+    }
+
+    @Test
+    void theStepsOfAFirstStartLeaveRoomForThoseOfTheRun() {
+        StepCounts counts = new StepCounts();
+        for (int file = 0; file <= DiskSteps.MOST_STEPS; file++) {
+            counts.addEarlier(new FileStep("write", "table" + file, FileStep.START));
+        }
+        for (String file : List.of("log", "table0")) {
+            FileStep step = new FileStep("write", file, FileStep.START);
+            counts.add(step, 5);
+            counts.add(step, 9);
+            assertEquals(
+                    "{\"count\":2,\"first\":5}", counts.json().path(step.text()).toString());
+        }
+        assertEquals(DiskSteps.MOST_STEPS + 1, counts.json().size());
     }
 
     @Test
