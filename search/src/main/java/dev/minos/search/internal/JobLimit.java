@@ -55,9 +55,8 @@ final class JobLimit {
         if (utilization >= CROWDED_UTILIZATION || machine.freeBytes() < bytesOfAJob) {
             retireOne();
         } else if (room > 0) {
-            double fitting = Math.min(
-                    Math.ceil(room / utilizationOfAJob),
-                    Math.floorDiv(machine.freeBytes(), MEMORY_MARGIN * bytesOfAJob));
+            long inMemory = machine.freeBytes() / (MEMORY_MARGIN * bytesOfAJob);
+            long fitting = Math.min((long) Math.ceil(room / utilizationOfAJob), inMemory);
             int wanted = allowed + (int) Math.min(allowed, fitting);
             allowed = Math.max(least, Math.min(wanted, Math.min(most, MOST_JOBS_OF_A_CORE * machine.cores())));
         }

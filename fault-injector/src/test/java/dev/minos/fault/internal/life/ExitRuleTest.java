@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,7 +58,10 @@ final class ExitRuleTest {
             record(life);
             ProcessEvent exit = new ProcessEvent(Kind.EXITED, Long.MAX_VALUE, 1, code, "");
             events.add(exit);
-            found.append(ExitRule.ofExits(events).get(exit).verdict().name().charAt(0));
+            found.append(Objects.requireNonNull(ExitRule.ofExits(events).get(exit))
+                    .verdict()
+                    .name()
+                    .charAt(0));
         }
         assertEquals(verdicts, found.toString());
     }
