@@ -93,12 +93,21 @@ final class DataProperties {
             @ForAll Large large, @ForAll @IntRange(min = 8, max = 200_000) int limit) throws Exception {
         // A store that damages even the first probe may be interpreting its values.
         boolean isUnlimited = large == Large.KEPT || (large != Large.REFUSED && limit >= 36);
-        ValueLimits limits = ValueLimits.find(new Store(large, limit));
+        ValueLimits limits = ValueLimits.find(new Store(large, limit), () -> false);
         for (String kind : List.of("registers", "rw-register")) {
             int found = limits.largest(Data.withMaxSteps(scenario(kind), 1).workload());
             assertTrue(isUnlimited ? found == 256 << 10 : found <= limit && found * 3 + 36 > limit, kind + found);
         }
         assertEquals(0, limits.largest(scenario("log").workload()));
+    }
+
+    @Property(tries = 3)
+    void aProbeThatIsStoppedKeepsTheLastSizeThatItTried(@ForAll @IntRange(min = 1, max = 3) int tries)
+            throws Exception {
+        int[] left = {tries};
+        ValueLimits limits = ValueLimits.find(new Store(Large.KEPT, 8), () -> left[0]-- <= 0);
+        assertEquals(Set.of(0, 8 << (2 * tries)), Set.copyOf(limits.bytes().values()));
+        assertEquals(Map.of(), limits.harmful());
     }
 
     @Property(tries = 200)

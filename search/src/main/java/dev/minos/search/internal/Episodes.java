@@ -299,7 +299,17 @@ final class Episodes {
         }
     }
 
-    synchronized void dropped(PlannedEpisode episode) {
+    /** The episode could not run beside others. Earlier findings and bursts are drawn only once, so they wait again. */
+    synchronized void postpone(PlannedEpisode episode) {
+        dropped(episode);
+        if (episode.author() == null) {
+            regressions.waiting.add(episode.fitted());
+        } else if (episode.author() instanceof Bursts) {
+            bursts.waiting.addAll(episode.drawn().draft().workloads());
+        }
+    }
+
+    private void dropped(PlannedEpisode episode) {
         if (episode.author() != null) {
             episode.author().dropped(episode.drawn().draft());
             scheduler.missed(episode.author());

@@ -125,7 +125,7 @@ final class FailoverProbe implements Strategy.First {
     @Override
     public void dropped(Draft own) {
         measuring = null;
-        probes = drops++ == 0 ? 0 : probes;
+        probes = drops++ < SearchRecord.MAX_FAILURES_IN_A_ROW ? 0 : probes;
     }
 
     /** Completes what an episode has shown, and decides whether the measurement must be repeated. */

@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs episodes until the time is over, in one or more jobs that each have a thread and a cluster. Episodes and replays
- * run in parallel, and all else happens under this object's lock. {@link #run} is
- * called once; {@link #interrupt} may come from any thread.
+ * run in parallel, and all else happens under this object's lock. {@link #run} is called once, and any thread may
+ * call {@link #interrupt}.
  */
 public final class Search {
     private static final int MAX_WARNINGS = 5;
@@ -59,7 +59,6 @@ public final class Search {
     private static final Duration OVERTIME = Duration.ofSeconds(3);
 
     private final SearchedSystem system;
-
     private final Settings settings;
     private final Scope scope;
     private final SearchDirectory directory;
@@ -130,7 +129,6 @@ public final class Search {
         private final Thread thread;
         private volatile boolean isUp;
         private int failuresInARow;
-
         private @Nullable SystemUnderTest cluster;
 
         /** The scenarios that have run on the cluster, the latest first. */
@@ -161,7 +159,6 @@ public final class Search {
             hasStarted = true;
             isUp = true;
             cluster = system;
-
             if (start != null && episodes.started(use, system.cluster(), start)) {
                 synchronized (Search.this) {
                     directory.add(Entry.of(scope.entry()));
@@ -257,7 +254,6 @@ public final class Search {
         }
         reportLateCrash(job);
         if (episodes.hasSpoiled(next)) {
-
             job.warm.discard();
         }
     }
@@ -270,7 +266,6 @@ public final class Search {
     }
 
     private void repeat(Job job, Scenario scenario) throws IOException, InterruptedException {
-
         job.warm.judgeAgain();
         perform(job, PlannedEpisode.repeating(nextNumber(), scenario));
     }
@@ -291,13 +286,11 @@ public final class Search {
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);
         } catch (IOException | CannotInjectException | RuntimeException e) {
-
             couldNotRun(job, number, next, run, e);
             return false;
         }
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
-
         Found found = judge(job, number, next, results);
         for (RunResult result : results) {
             Trees.remove(result.directory());
@@ -309,10 +302,9 @@ public final class Search {
     }
 
     private void findValueLimits(Job job) throws IOException, InterruptedException {
-
         ValueLimits limits;
         try {
-            limits = ValueLimits.find(Objects.requireNonNull(job.cluster));
+            limits = ValueLimits.find(Objects.requireNonNull(job.cluster), this::isOver);
         } catch (RuntimeException e) {
             listener.line("values   could not be probed: " + Reason.of(e));
             limits = ValueLimits.NONE;
@@ -350,8 +342,8 @@ public final class Search {
         if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
             gap = "None of its faults took effect.";
         }
-        Entry.Time time = new Entry.Time(
-                events.strikes().size(), job.warm.phaseMillis(), elapsed().toMillis());
+        Entry.Time time =
+                new Entry.Time(events.strikes().size(), phases, elapsed().toMillis());
         if (!before.equals(scope.entry())) {
             directory.add(Entry.of(scope.entry()));
         }
@@ -404,8 +396,8 @@ public final class Search {
         if (interrupted || isSatisfied()) {
             return;
         }
-        if (mostAtOnce > settings.jobs() && limit.giveUp()) {
-            episodes.dropped(next);
+        if (mostAtOnce > settings.jobs() && (limit.giveUp() || job.index >= settings.jobs())) {
+            episodes.postpone(next);
             listener.line("jobs     " + settings.jobs() + ", since an episode could not run beside others: "
                     + Reason.of(cause));
             return;

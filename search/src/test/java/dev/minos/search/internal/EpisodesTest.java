@@ -178,6 +178,21 @@ final class EpisodesTest {
     }
 
     @Test
+    void aProbeABurstAndAnEarlierFindingThatCouldNotRunBesideOthersRunLater() {
+        Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
+        episodes.postpone(episodes.next(1, new ClusterUse()));
+        episodes.postpone(episodes.next(2, new ClusterUse()));
+        PlannedEpisode probe = episodes.next(3, new ClusterUse());
+        assertTrue(probe.isProbe());
+
+        episodes.postpone(episodes.next(4, new ClusterUse()));
+        assertTrue(episodes.next(5, new ClusterUse()).author() instanceof Bursts);
+
+        episodes.postpone(PlannedEpisode.repeating(6, probe.fitted()));
+        assertEquals(probe.fitted(), episodes.next(7, new ClusterUse()).fitted());
+    }
+
+    @Test
     void aProbeThatSawNoFailoverIsRepeatedUntilANewLeaderComes(@TempDir Path run) throws IOException {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         ClusterUse use = new ClusterUse();

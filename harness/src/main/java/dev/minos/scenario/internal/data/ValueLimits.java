@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * How many bytes a store takes in each way of writing. A workload shares them among the values that travel together.
@@ -58,8 +59,8 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
         }
     }
 
-    /** Tries growing values on a healthy cluster.  */
-    public static ValueLimits find(SystemUnderTest system) throws InterruptedException {
+    /** Tries growing values on a healthy cluster. Once it is stopped, the sizes that were accepted so far are the limits. */
+    public static ValueLimits find(SystemUnderTest system, BooleanSupplier isStopped) throws InterruptedException {
         Set<Capability> offered = system.capabilities();
         Map<Way, Integer> found = new EnumMap<>(Way.class);
         Map<Way, Integer> harmful = new EnumMap<>(Way.class);
@@ -70,17 +71,23 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
                     case CAS -> offered.contains(Capability.CAS);
                     default -> offered.contains(Capability.TRANSACTIONS);
                 };
-                found.put(way, isOffered && harmful.isEmpty() ? limit(trip, way, stated(offered, way), harmful) : 0);
+                found.put(
+                        way,
+                        isOffered && harmful.isEmpty()
+                                ? limit(trip, way, stated(offered, way), harmful, isStopped)
+                                : 0);
             }
         }
         return new ValueLimits(offered, found, harmful);
     }
 
-    private static int limit(RoundTrip trip, Way way, int stated, Map<Way, Integer> harmful)
+    private static int limit(RoundTrip trip, Way way, int stated, Map<Way, Integer> harmful, BooleanSupplier isStopped)
             throws InterruptedException {
         int good = 0;
         int factor = 4;
-        for (int size = SMALLEST; good < Math.min(stated, LARGEST_PROBE); size = Math.min(stated, good * factor)) {
+        for (int size = SMALLEST;
+                good < Math.min(stated, LARGEST_PROBE) && !isStopped.getAsBoolean();
+                size = Math.min(stated, good * factor)) {
             // The margin is for longer keys. Only a refusal is a limit: damage is for a run to report.
             int tried = Math.min(stated, size + size / 8);
             Result result = trip.of(way, tried, 1);
