@@ -58,7 +58,7 @@ final class Measurements {
 
     /**
      * Why an episode of chains tested too little; null if it tested enough. Its faults are too brief for each to demand
-     * service, but a store whose leader never changed, or that served nobody after a change, has shown nothing.
+     * service, but a store whose leader never changed, or that served no client after a change, has shown nothing.
      */
     static @Nullable String gap(List<Window> windows, List<Long> changes, boolean reportsLeader) {
         if (reportsLeader && changes.isEmpty()) {

@@ -4,6 +4,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.CsvRecordHandler;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.RecordReader;
@@ -101,8 +102,8 @@ public final class CsvTable {
         int roomy = Limits.RECORD_LENGTH + (1 << 16);
         CsvReader<CsvRecord> csv = CsvReader.builder()
                 .fieldSeparator(layout.separator())
-                .allowExtraFields(true)
-                .allowMissingFields(true)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .skipEmptyLines(false)
                 .trimWhitespacesAroundQuotes(layout.separator() != '\t')
                 .maxBufferSize(roomy)
