@@ -175,8 +175,8 @@ public final class HttpExchange implements AutoCloseable {
     /** Decoding all bytes at once is cheaper than the library's reader, which only a stated charset needs. */
     private static String text(HttpEntity entity) throws IOException, HttpException {
         return String.valueOf(entity.getContentType()).contains(";")
-                ? EntityUtils.toString(entity, StandardCharsets.UTF_8)
-                : new String(EntityUtils.toByteArray(entity), StandardCharsets.UTF_8);
+                ? EntityUtils.toString(entity, StandardCharsets.UTF_8, Integer.MAX_VALUE)
+                : new String(EntityUtils.toByteArray(entity, Integer.MAX_VALUE), StandardCharsets.UTF_8);
     }
 
     private static IOException malformed(HttpException e) {

@@ -58,18 +58,18 @@ final class ExportReader implements Closeable {
      * @throws UnreadableInputException with file and line
      */
     static void validate(Path file, String name, Consumer<Item> check) throws IOException {
-        try (ExportReader reader = new ExportReader(file, name)) {
-            for (Item item = reader.next(); item != null; item = reader.next()) {
-                check.accept(item);
-            }
-        }
-        // Jackson decodes overlong forms, which would import other bytes than the file has.
+        // This comes first, because the parser's error would not say that the encoding is at fault.
         try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
             int number = 1;
             for (String text = lines.readLine(); text != null; text = lines.readLine(), number++) {
                 if (!Bytes.of(text.getBytes(StandardCharsets.ISO_8859_1)).isText()) {
                     throw wrong(name, number, "not valid UTF-8");
                 }
+            }
+        }
+        try (ExportReader reader = new ExportReader(file, name)) {
+            for (Item item = reader.next(); item != null; item = reader.next()) {
+                check.accept(item);
             }
         }
     }
