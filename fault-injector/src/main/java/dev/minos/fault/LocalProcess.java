@@ -4,6 +4,7 @@ import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.LocalClock;
+import dev.minos.fault.internal.support.Threads;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ public final class LocalProcess implements NodeProcess {
     private final ProcessLog lives;
     private volatile ProcessLog.Life life;
 
-    /** {@code onExit} is called for every exit, on a JDK thread. */
+    /** {@code onExit} is called for every exit, on a thread of its own. */
     public LocalProcess(Spec spec, ProcessGuard guard, Consumer<Exit> onExit) {
         this(spec, guard, onExit, null);
     }
@@ -118,7 +117,7 @@ public final class LocalProcess implements NodeProcess {
         if (onStart != null) {
             onStart.accept(started);
         }
-        started.onExit().thenAccept(ended -> exited(ended, next));
+        Threads.afterExit(started, () -> exited(started, next));
     }
 
     private Process start(ProcessBuilder builder) throws IOException {
@@ -383,12 +382,12 @@ public final class LocalProcess implements NodeProcess {
 
     private void awaitExit(Process ending, Duration patience) throws IOException {
         try {
-            ending.onExit().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            if (!ending.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException("node " + name() + ", pid " + ending.pid() + ", did not exit");
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for node " + name() + " to exit", e);
-        } catch (TimeoutException | ExecutionException e) {
-            throw new IOException("node " + name() + ", pid " + ending.pid() + ", did not exit", e);
         }
     }
 

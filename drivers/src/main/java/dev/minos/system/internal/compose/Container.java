@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -213,10 +212,11 @@ final class Container implements NodeProcess {
                 }
             }
         }
-        CompletableFuture<Void> unused = started.attached.onExit().thenAcceptAsync(ended -> {
+        Threads.afterExit(started.attached, () -> {
+            int code = started.attached.exitValue();
             Threads.start("compose-sidecar-end", started::endShell);
             boolean ignored = Waiting.until(() -> !logger.isAlive(), Duration.ofSeconds(5));
-            onExit.accept(new Exit(name(), started.pid, ended.exitValue(), started.life.exited(ended.exitValue())));
+            onExit.accept(new Exit(name(), started.pid, code, started.life.exited(code)));
         });
     }
 

@@ -114,7 +114,7 @@ final class Node {
         Threads.start("minos-stdin-" + name, () -> current.inbox.writeTo(started.getOutputStream()));
         Threads.start("minos-stdout-" + name, () -> {
             read(started);
-            started.onExit().thenRun(current.inbox::close);
+            Threads.afterExit(started, current.inbox::close);
         });
     }
 

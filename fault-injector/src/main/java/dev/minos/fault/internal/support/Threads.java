@@ -19,6 +19,21 @@ public final class Threads {
         return thread;
     }
 
+    /**
+     * Runs a task after a process has exited. {@link Process#onExit} needs the common pool, which on two cores and a
+     * recent JDK has one thread, so any task that blocks there would hide the exit.
+     */
+    public static void afterExit(Process process, Runnable task) {
+        start("exit-" + process.pid(), () -> {
+            try {
+                process.waitFor();
+                task.run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
     public static ThreadFactory named(String name) {
         return task -> daemon(name, task);
     }
