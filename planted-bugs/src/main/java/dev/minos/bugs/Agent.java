@@ -23,7 +23,7 @@ public final class Agent {
     private Agent() {}
 
     /** The JVM calls this. */
-    public static void premain(String name, Instrumentation instrumentation) {
+    public static void premain(String name, Instrumentation instrumentation) throws InterruptedException {
         try {
             plant(Bugs.ofClass(name), instrumentation);
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
@@ -37,21 +37,28 @@ public final class Agent {
         // Loads it now, so that it is known now whether it has the bug. Its static initialiser runs when the node wants
         // it.
         Class.forName(bug.place().type(), false, ClassLoader.getSystemClassLoader());
+        if (planting.failure != null) {
+            throw new IllegalStateException(planting.failure);
+        }
         if (!planting.done) {
             throw new IllegalStateException(bug.place().type() + " was loaded before the bug could be planted");
         }
         System.out.println("level=info msg=\"planted bug " + bug.name() + ": " + bug.sentence() + "\"");
     }
 
-    private static void refuse(String name, Throwable why) {
+    /** JDK 27 lets a halt wait until the agent has returned, so another thread must ask for it. */
+    private static void refuse(String name, Throwable why) throws InterruptedException {
         System.err.println("the bug " + name + " could not be planted: " + why);
-        Runtime.getRuntime().halt(NOT_PLANTED);
+        Thread halt = new Thread(() -> Runtime.getRuntime().halt(NOT_PLANTED), "halt");
+        halt.start();
+        halt.join(1_000);
     }
 
     /** Changes the one class. Used by the thread that loads it, which is that of {@link #premain}. */
     private static final class Planting implements ClassFileTransformer {
         private final PlantedBug bug;
         private boolean done;
+        private @Nullable Throwable failure;
 
         Planting(PlantedBug bug) {
             this.bug = bug;
@@ -73,7 +80,7 @@ public final class Agent {
                 return planted;
             } catch (RuntimeException | LinkageError e) {
                 // The JVM would go on with the class as it was, and tell nobody.
-                refuse(bug.name(), e);
+                failure = e;
                 return null;
             }
         }
