@@ -16,7 +16,7 @@ final class JobLimit {
     /** The mean covers about so many seconds, so that it includes starts and restarts. */
     private static final int MEAN_SECONDS = 12;
 
-    /** A change needs so many seconds to show. */
+    /** A change shows in so many seconds. Jobs beyond the cores wait for two means, since the opening is light. */
     private static final int SETTLING_SECONDS = 3;
 
     /** A cluster grows, and a node that the kernel kills for lack of memory would look like a crash. */
@@ -47,14 +47,14 @@ final class JobLimit {
         utilization += (machine.utilization() - utilization) / samples;
         utilizationOfAJob += (machine.utilization() / running - utilizationOfAJob) / samples;
         bytesOfAJob = Math.max(bytesOfAJob, machine.usedBytes() / running);
-        steadySeconds = running == allowed && started == allowed ? steadySeconds + 1 : Math.min(0, steadySeconds);
+        steadySeconds = started >= allowed ? steadySeconds + 1 : Math.min(0, steadySeconds);
         double room = ROOMY_UTILIZATION - Math.max(utilization, utilizationOfAJob * allowed);
         if (steadySeconds < SETTLING_SECONDS) {
             return allowed;
         }
         if (utilization >= CROWDED_UTILIZATION || machine.freeBytes() < bytesOfAJob) {
             retireOne();
-        } else if (room > 0) {
+        } else if (room > 0 && (allowed < machine.cores() || steadySeconds >= 2 * MEAN_SECONDS)) {
             long inMemory = machine.freeBytes() / (MEMORY_MARGIN * bytesOfAJob);
             long fitting = Math.min((long) Math.ceil(room / utilizationOfAJob), inMemory);
             int wanted = allowed + (int) Math.min(allowed, fitting);

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Search {
     private static final int MAX_WARNINGS = 5;
-    /** Faults end with the time of the search, but an episode has at least so long for them. */
+    /** Faults end with their job or the search, but an episode has at least so long for them. */
     private static final Duration LEAST_BUDGET = Duration.ofSeconds(3);
 
     /** No episode begins if the start of a cluster would outlast the search by more than this. */
@@ -165,6 +165,10 @@ public final class Search {
                 }
             }
             madeNanos = 0;
+        }
+
+        private boolean mustEnd() {
+            return left().isNegative() || index >= limit.allowed();
         }
 
         private void run() {
@@ -280,8 +284,8 @@ public final class Search {
         Trees.remove(run);
         List<RunResult> results;
         try {
-            job.warm.limit(running ->
-                    running.compareTo(left().isNegative() && next.author() != null ? LEAST_BUDGET : next.budget()) > 0);
+            job.warm.limit(
+                    time -> time.compareTo(job.mustEnd() && next.author() != null ? LEAST_BUDGET : next.budget()) > 0);
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);

@@ -43,6 +43,11 @@ final class JobLimitTest {
     }
 
     @Test
+    void aLightOpeningAdmitsNoMoreJobsThanCores() {
+        assertEquals(2, simulate(2, 24, 0.3, 1, 25));
+    }
+
+    @Test
     void aBusyStoreGetsNoSecondJob() {
         assertEquals(1, simulate(2, 24, 1.6, 1, 120));
     }
