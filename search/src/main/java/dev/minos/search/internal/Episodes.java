@@ -206,9 +206,9 @@ final class Episodes {
         limits = found;
     }
 
-    /** Returns whether a new cluster costs less than the data that this episode has left would. */
-    synchronized boolean hasSpoiled(PlannedEpisode episode) {
-        return profile.start() < profile.check() && episode.parts().stream().anyMatch(DataChoices::isBulky);
+    /** Returns whether a new cluster costs less than large values would in later episodes, which replays lack too. */
+    synchronized boolean isRestartCheap() {
+        return profile.start() < profile.check();
     }
 
     /** Counts the pairs of an episode that has been recorded. */

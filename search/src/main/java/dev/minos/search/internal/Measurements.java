@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.fault.internal.kind.Services;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -129,7 +130,7 @@ final class Measurements {
         // Two nodes need no majority if a service decides between them.
         boolean hasQuorum = first.left() != Window.Left.NO_MAJORITY
                 || (hasFailedOver(run) && run.scenario().nodes() == 2);
-        if (!removesNode || !hasQuorum || first.fault().contains("service.")) {
+        if (!removesNode || !hasQuorum || first.fault().contains(Services.PREFIX)) {
             return Map.of();
         }
         long elected = changes == null

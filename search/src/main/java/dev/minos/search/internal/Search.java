@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
@@ -253,11 +254,14 @@ public final class Search {
         // Large values may overwhelm a store whose timeouts the search has shortened, so that is a last resort.
         boolean suitsValues =
                 (job.use.timeout == 0 && episodes.hasRandomFaults) || elapsed().toMinutes() > 0;
-        if (perform(job, next) && suitsValues && scope.padsValues() && !isOver() && !knowsValues.getAndSet(true)) {
+        boolean probesValues =
+                perform(job, next) && suitsValues && scope.padsValues() && !isOver() && !knowsValues.getAndSet(true);
+        if (probesValues) {
             findValueLimits(job);
         }
         reportLateCrash(job);
-        if (episodes.hasSpoiled(next)) {
+        boolean isBulky = probesValues || next.parts().stream().anyMatch(DataChoices::isBulky);
+        if ((isBulky && episodes.isRestartCheap()) || (probesValues && job.use.timeout > 0)) {
             job.warm.discard();
         }
     }

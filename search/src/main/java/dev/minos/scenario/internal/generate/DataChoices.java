@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
@@ -66,7 +67,7 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
             return 0;
         }
         // Larger ones would spoil the timing of elections, or the rate of writes.
-        int bytes = traffic == TrafficProfile.SPREAD || traffic == TrafficProfile.FILLING
+        int bytes = traffic == TrafficProfile.SPREAD || traffic == TrafficProfile.FILLING || mayLeaveANodeBehind()
                 ? choose("quick values", List.of(0, PAGE), Decay.STRONG)
                 : choose("values", List.of(0, SEGMENT, PAGE, BUFFER), restarts() ? Decay.MILD : Decay.CLEAR);
         // Each snapshot may copy all keys.
@@ -98,6 +99,13 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
                 && !isLag
                 && draft.steps().stream()
                         .anyMatch(step -> FaultKind.of(step.fault()).impact().isOnLinks());
+    }
+
+    /** Any fault at a part of such a cluster may depose its leader, though for a shorter time than a fault of links. */
+    private boolean mayLeaveANodeBehind() {
+        return context.cluster().hasShortenedTimeouts()
+                && context.size() > 1
+                && draft.steps().stream().anyMatch(step -> !step.fault().targets().contains(Target.Role.ALL));
     }
 
     private boolean restarts() {

@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.Fault;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -135,6 +137,21 @@ final class StrategiesTest {
                             .valueBytes());
         }
         assertEquals(9 << 10, most);
+    }
+
+    @Test
+    void aNodeThatFallsBehindUnderAShortenedTimeoutMissesNoLargeValues() {
+        ClusterSettings hurried = new ClusterSettings(3, Map.of("election-timeout", "75ms..150ms"), Set.of());
+        Map.of("kill all", true, "kill first-leader", false, "pause it", false).forEach((line, areLarge) -> {
+            Strategy.Draft draft =
+                    new Strategy.Draft(TrafficProfile.USUAL, List.of(When.then(0).inject(Fault.parse(line), 100)));
+            assertEquals(
+                    areLarge,
+                    IntStream.range(0, 20)
+                            .mapToObj(number -> generator.draw(number, hurried, LIGHT, any -> draft))
+                            .anyMatch(episode -> episode.parts().get(0).valueBytes() > 9 << 10),
+                    line);
+        });
     }
 
     @Test
