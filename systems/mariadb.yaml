@@ -75,5 +75,11 @@ errors:
   # One server always rolls back after a deadlock. Remove this rule for Galera, where the other nodes may commit.
   - {code: 1213, means: conflict}
 
+# A Compose project has its own credentials.
+operations:
+  rebuild:
+    compose: false
+    command: [mariadb, --no-defaults, --protocol=tcp, -h, '{host}', -P, '{sql-port}', -u, minos, minos, -e, ALTER TABLE minos FORCE]
+
 log:
   crash: ['got signal (6|7|11) ', 'Assertion (failure|.* failed)']

@@ -19,12 +19,14 @@ files:
   hba.conf: |
     host postgres minos all trust
     host replication standby all trust
+  # Before PostgreSQL 15, only a superuser may request a checkpoint, so a function lends that right.
   primary.sh: |
     set -e
     initdb -D "$1" --username=postgres --auth=reject --no-locale --encoding=UTF8 --wal-segsize=1 --no-sync
     postgres --single -D "$1" -c exit_on_error=on postgres <<SQL
     CREATE ROLE minos LOGIN
     CREATE SCHEMA AUTHORIZATION minos
+    CREATE FUNCTION checkpoint() RETURNS void LANGUAGE sql SECURITY DEFINER AS 'CHECKPOINT'
     CREATE ROLE standby LOGIN REPLICATION
     UPDATE pg_database SET datistemplate = false
     DROP DATABASE template0
@@ -79,6 +81,12 @@ requests:
   write: *write
   cas: UPDATE minos SET v = {value} WHERE k = {key} AND v = {expected}
   delete: DELETE FROM minos WHERE k = {key}
+
+# A Compose project has its own credentials.
+operations:
+  checkpoint:
+    compose: false
+    command: [psql, -X, 'postgresql://minos@{sql}/postgres', -c, SELECT checkpoint()]
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']

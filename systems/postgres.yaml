@@ -17,12 +17,14 @@ files:
   hba.conf: |
     host postgres minos all trust
   # Without the templates, a kept data directory is half the size, and crash recovery syncs a third of the files.
+  # Before PostgreSQL 15, only a superuser may request a checkpoint, so a function lends that right.
   init.sh: |
     set -e
     initdb -D "$1" --username=postgres --auth=reject --no-locale --encoding=UTF8 --wal-segsize=1 --no-sync
     postgres --single -D "$1" -c exit_on_error=on postgres <<SQL
     CREATE ROLE minos LOGIN
     CREATE SCHEMA AUTHORIZATION minos
+    CREATE FUNCTION checkpoint() RETURNS void LANGUAGE sql SECURITY DEFINER AS 'CHECKPOINT'
     UPDATE pg_database SET datistemplate = false
     DROP DATABASE template0
     DROP DATABASE template1
@@ -70,6 +72,21 @@ requests:
   range: >-
     SELECT k, v FROM minos WHERE k COLLATE "C" >= {prefix} AND k COLLATE "C" < {end} AND k COLLATE "C" > {after}
     ORDER BY k COLLATE "C" LIMIT {limit}
+
+# A Compose project has its own credentials.
+operations:
+  checkpoint:
+    compose: false
+    command: [psql, -X, 'postgresql://minos@{sql}/postgres', -c, SELECT checkpoint()]
+  vacuum:
+    compose: false
+    command: [psql, -X, 'postgresql://minos@{sql}/postgres', -c, VACUUM FREEZE minos]
+  rewrite:
+    compose: false
+    command: [psql, -X, 'postgresql://minos@{sql}/postgres', -c, VACUUM FULL minos]
+  reindex:
+    compose: false
+    command: [psql, -X, 'postgresql://minos@{sql}/postgres', -c, REINDEX TABLE CONCURRENTLY minos]
 
 log:
   crash: ['\bPANIC: ', 'was terminated by signal (6|7|11)\b']
