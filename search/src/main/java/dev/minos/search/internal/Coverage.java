@@ -89,7 +89,7 @@ public final class Coverage {
         return all;
     }
 
-    /** A line with the main pairs that never met; none if all have met. */
+    /** A line with the main pairs that never met, and every workload that met no fault; none if all have met. */
     List<String> gaps() {
         Map<String, List<String>> lacking = neverMet();
         int missing = lacking.values().stream().mapToInt(List::size).sum();
@@ -101,6 +101,10 @@ public final class Coverage {
                 .map(row -> row.getKey() + " with "
                         + row.getValue().stream().limit(MAIN.size()).collect(Collectors.joining(", ")))
                 .collect(Collectors.joining("; "));
+        List<String> untested = lacking.keySet().stream()
+                .filter(workload -> families().equals(lacking.get(workload)))
+                .toList();
+        String idle = untested.isEmpty() ? "" : " These workloads met no fault: " + String.join(", ", untested) + ".";
         // The pairs that are left need rarer clusters, and come about half as fast.
         long minutes = 1 + 2 * millis * missing / Math.max(1, all - missing) / 60_000;
         String time = missing == all
@@ -110,6 +114,6 @@ public final class Coverage {
         return missing == 0
                 ? List.of()
                 : List.of(missing + " of " + Formats.count(all, "pair")
-                        + " of a workload and a fault family never met, such as " + named + "." + time);
+                        + " of a workload and a fault family never met, such as " + named + "." + time + idle);
     }
 }

@@ -101,6 +101,13 @@ final class SearchPageTest {
     }
 
     @Test
+    void everyWorkloadThatMetNoFaultIsNamed() throws IOException {
+        String text =
+                page(PAIRS.replace("bank", "bank\",\"set\",\"lock\",\"pages") + episode(3, "expected", "kill", "null"));
+        assertTrue(text.contains("These workloads met no fault: bank, set, lock, pages."), text);
+    }
+
+    @Test
     void aContinuedSearchNamesOnlyThePairsThatAreLeft() throws IOException {
         Path earlier = Files.createDirectory(search.resolve("search-store"));
         Files.writeString(Journal.create(earlier, "a").file(), PAIRS + episode(3, "expected", "kill", "[]"));
