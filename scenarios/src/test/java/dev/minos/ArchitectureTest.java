@@ -102,6 +102,8 @@ final class ArchitectureTest {
             "scenario.internal.reuse",
             // The search varies keys and values, and fitting keeps them within a store's limits.
             "scenario.internal.data",
+            // The search draws from the ranges that the parser declares.
+            "scenario.internal.file.WorkloadReader",
             // A Maelstrom program, and the requests of its workloads.
             "system.internal.maelstrom.NodeProgram",
             "system.internal.maelstrom.Rpc",

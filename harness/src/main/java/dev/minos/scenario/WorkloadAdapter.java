@@ -9,6 +9,7 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Presents a definition as a {@link WorkloadKind}. It is in this package so that definitions need no public getters. */
 record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition, ValueSize valueSize)
-        implements WorkloadKind {
+        implements WorkloadKind, Range.Declared {
     private static final String MODAL = "MODE-";
 
     WorkloadAdapter {
@@ -131,6 +132,11 @@ record WorkloadAdapter(WorkloadProvider provider, WorkloadDefinition definition,
         Set<String> keys = new TreeSet<>(definition.settings.keySet());
         keys.addAll(definition.optionalSettings);
         return List.copyOf(keys);
+    }
+
+    @Override
+    public List<Range> ranges() {
+        return provider instanceof Range.Declared declared ? declared.ranges() : List.of();
     }
 
     @Override

@@ -60,9 +60,10 @@ final class DataProperties {
         List<Callable<String>> runs = new ArrayList<>();
         for (String kind : "registers counter set lock watch pages bank list-append rw-register".split(" ", -1)) {
             for (Large large : Large.values()) {
-                Scenario keyed = Data.withKeys(scenario(kind), random.nextBoolean() || kind.equals("lock") ? 2 : 20);
-                Scenario aged = Data.withWritesPerKey(keyed, random.nextBoolean() ? 2 : 200);
-                Scenario longer = Data.withMaxSteps(aged, random.nextInt(2, 12));
+                Scenario keyed =
+                        Data.with(scenario(kind), "keys", random.nextBoolean() || kind.equals("lock") ? 2 : 20);
+                Scenario aged = Data.with(keyed, "writes-per-key", random.nextBoolean() ? 2 : 200);
+                Scenario longer = Data.with(aged, "max-steps", random.nextInt(2, 12));
                 Scenario drawn = Data.withValueSize(longer, random.nextInt(101, 500), random.nextInt(500, 5000));
                 assertEquals(drawn, ScenarioFile.parse("again.yaml", ScenarioYaml.text(drawn)));
                 // Clients that read damage may never write enough.
@@ -95,7 +96,7 @@ final class DataProperties {
         boolean isUnlimited = large == Large.KEPT || (large != Large.REFUSED && limit >= 36);
         ValueLimits limits = ValueLimits.find(new Store(large, limit), () -> false);
         for (String kind : List.of("registers", "rw-register")) {
-            int found = limits.largest(Data.withMaxSteps(scenario(kind), 1).workload());
+            int found = limits.largest(Data.with(scenario(kind), "max-steps", 1).workload());
             assertTrue(isUnlimited ? found == 256 << 10 : found <= limit && found * 3 + 36 > limit, kind + found);
         }
         assertEquals(0, limits.largest(scenario("log").workload()));
@@ -126,7 +127,7 @@ final class DataProperties {
     @Test
     void registersAreRetiredAfterTheirWrites() throws Exception {
         Store store = new Store(Large.KEPT, 0);
-        TestbedProperties.run(Data.withWritesPerKey(scenario("registers"), 1), store, 1);
+        TestbedProperties.run(Data.with(scenario("registers"), "writes-per-key", 1), store, 1);
         assertTrue(
                 store.data.keys.subMap("k", "l").size() > 8,
                 store.data.keys.keySet().toString());
@@ -136,8 +137,12 @@ final class DataProperties {
     void deletesGetTheirShareOfTheChanges() {
         assertEquals(
                 Map.of(OperationKind.of("add"), 70, OperationKind.of("remove"), 30),
-                Data.withDeletes(scenario("set"), 30).workload().groups().get(0).mix());
-        assertEquals(scenario("bank"), Data.withDeletes(scenario("bank"), 30));
+                Data.with(scenario("set"), "remove", 30)
+                        .workload()
+                        .groups()
+                        .get(0)
+                        .mix());
+        assertEquals(scenario("bank"), Data.with(scenario("bank"), "remove", 30));
     }
 
     @Test

@@ -50,7 +50,7 @@ final class CoverageProperties {
     private static final Set<String> TRANSACTIONS = Set.of("list-append", "rw-register", "bank");
     private static final String CRASH_POINT = "crash point";
 
-    private record Ran(PlannedEpisode episode, long millis) {
+    record Ran(PlannedEpisode episode, long millis) {
         List<Scenario> scenarios() {
             return episode.parts();
         }
@@ -81,7 +81,7 @@ final class CoverageProperties {
         return isHeld ? Stream.of(family, CRASH_POINT) : Stream.of(family);
     }
 
-    private static Scope scope(SearchedSystem store) {
+    static Scope scope(SearchedSystem store) {
         return new Scope(
                 store,
                 new Scope.Wish(
@@ -90,12 +90,11 @@ final class CoverageProperties {
                         false));
     }
 
-    private static List<Ran> search(SimulatedStore store, long seed, Predicate<List<Ran>> isOver) throws IOException {
+    static List<Ran> search(SimulatedStore store, long seed, Predicate<List<Ran>> isOver) throws IOException {
         return search(store, new Episodes(store, scope(store), seed, new SearchRecord()), isOver);
     }
 
-    private static List<Ran> search(SimulatedStore store, Episodes episodes, Predicate<List<Ran>> isOver)
-            throws IOException {
+    static List<Ran> search(SimulatedStore store, Episodes episodes, Predicate<List<Ran>> isOver) throws IOException {
         ClusterUse use = new ClusterUse();
         episodes.started(use, new UnbreakableCluster(List.of("n1"), "it is simulated"), store.start());
         Path directory = Files.createTempDirectory("minos-coverage");
@@ -127,7 +126,7 @@ final class CoverageProperties {
         return all;
     }
 
-    private static List<Ran> minutes(int minutes, SimulatedStore store, long seed) throws IOException {
+    static List<Ran> minutes(int minutes, SimulatedStore store, long seed) throws IOException {
         return search(store, seed, all -> millis(all, any -> true) >= minutes * 60_000L);
     }
 

@@ -1,10 +1,10 @@
 package dev.minos.search.internal;
 
-import dev.minos.fault.internal.kind.Services;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.kind.Services;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Condition;

@@ -1,6 +1,5 @@
 package dev.minos.search.internal;
 
-import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
@@ -15,6 +14,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;

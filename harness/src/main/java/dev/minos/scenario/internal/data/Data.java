@@ -8,6 +8,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
 import java.util.LinkedHashMap;
@@ -17,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes the data of a scenario. A choice that its workload does not have leaves it as it is. */
 public final class Data {
-    static final String WRITES_PER_KEY = "writes-per-key";
-    static final String MAX_STEPS = "max-steps";
+    public static final String WRITES_PER_KEY = "writes-per-key";
+    public static final String MAX_STEPS = "max-steps";
 
     /** The settings that change the data, and not what is demanded of the store. */
-    public static final List<String> SETTINGS = List.of(ValueSize.KEY, WRITES_PER_KEY, MAX_STEPS);
+    public static final List<String> SETTINGS =
+            List.of(ValueSize.KEY, WRITES_PER_KEY, MAX_STEPS, "ttl", "limit", "balance");
 
     private Data() {}
 
@@ -30,38 +32,32 @@ public final class Data {
         return with(scenario, ValueSize.KEY, most == 0 ? null : Math.min(least, most) + ".." + most);
     }
 
-    public static Scenario withWritesPerKey(Scenario scenario, int writes) {
-        return with(scenario, WRITES_PER_KEY, String.valueOf(writes));
-    }
-
-    public static Scenario withMaxSteps(Scenario scenario, int steps) {
-        return with(scenario, MAX_STEPS, String.valueOf(steps));
-    }
-
-    public static Scenario withKeys(Scenario scenario, int keys) {
-        WorkloadKind kind = scenario.workload().kind();
-        return with(scenario, kind, kind.word().equals("bank") ? Math.max(2, Math.min(100, keys)) : keys);
-    }
-
-    /** Makes this share of each group's changes deletes; below 100. */
-    public static Scenario withDeletes(Scenario scenario, int percent) {
+    /** Sets the number of keys, a setting or the share of an operation, in the units of a {@link Range}. */
+    public static Scenario with(Scenario scenario, String key, int value) {
         Workload old = scenario.workload();
-        OperationKind delete = OperationKind.of(old.kind().operations().contains("remove") ? "remove" : "delete");
-        List<ClientGroup> groups = old.groups().stream()
-                .map(group -> {
-                    Map<OperationKind, Integer> mix = new LinkedHashMap<>();
-                    group.mix().forEach((operation, weight) -> {
-                        int deletes = old.kind().writes(operation.name()) ? weight * percent : 0;
-                        mix.merge(operation, operation.equals(delete) ? 0 : weight * 100 - deletes, Integer::sum);
-                        mix.merge(delete, deletes, Integer::sum);
-                    });
-                    mix.remove(delete, 0);
-                    return mix.isEmpty() ? group : new ClientGroup(group.clients(), group.rate(), mix);
-                })
-                .toList();
-        return old.kind().operations().contains(delete.name())
-                ? ScenarioBuilder.of(scenario, draft -> draft.workload = old.withGroups(groups))
-                : scenario;
+        WorkloadKind kind = old.kind();
+        if (kind.operations().contains(key)) {
+            List<ClientGroup> groups = old.groups().stream()
+                    .map(group -> withShare(group, kind, OperationKind.of(key), value))
+                    .toList();
+            return ScenarioBuilder.of(scenario, draft -> draft.workload = old.withGroups(groups));
+        }
+        String unit = kind.settings().getOrDefault(key, "").endsWith("s") ? "ms" : "";
+        return key.equals("keys") ? with(scenario, kind, value) : with(scenario, key, value + unit);
+    }
+
+    private static ClientGroup withShare(ClientGroup group, WorkloadKind kind, OperationKind chosen, int percent) {
+        Map<OperationKind, Integer> others = new LinkedHashMap<>(group.mix());
+        others.remove(chosen);
+        int total = others.values().stream().mapToInt(weight -> weight).sum();
+        Map<OperationKind, Integer> mix = new LinkedHashMap<>();
+        others.forEach((operation, weight) -> {
+            int taken = kind.writes(operation.name()) ? percent : 0;
+            mix.put(operation, Math.max(1, weight * (100 - taken) / total));
+            mix.merge(chosen, weight * taken / total, Integer::sum);
+        });
+        mix.remove(chosen, 0);
+        return mix.isEmpty() ? group : new ClientGroup(group.clients(), group.rate(), mix);
     }
 
     private static Scenario with(Scenario scenario, String key, @Nullable String value) {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Stores padded values under new keys of a healthy cluster, and reads them back. Belongs to one thread. */
-final class RoundTrip implements AutoCloseable {
+public final class RoundTrip implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration RECOVERY = Duration.ofSeconds(10);
     private static final int MOST_FAILED_READS = 3;
@@ -30,7 +30,7 @@ final class RoundTrip implements AutoCloseable {
     private final Map<String, SystemClient> clients = new HashMap<>();
 
     /** How values are changed. Each way may have its own limit, or take only numbers. */
-    enum Way {
+    public enum Way {
         WRITE,
         CAS,
         TXN_WRITE,

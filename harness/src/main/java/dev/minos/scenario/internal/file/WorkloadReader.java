@@ -8,7 +8,10 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.verdict.Thrown;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
+import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.Range;
+import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -28,6 +31,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads the {@code workload} of a scenario file. */
 public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) {
     public static final List<String> GROUP_KEYS = List.of("count", "rate", "mix");
+    public static final Range TIMEOUT = new Range("timeout", 250, 3_000, 10_000);
+
+    /** This rate stands for a closed loop in a range. */
+    public static final int CLOSED_LOOP = 500;
+
+    /** A verdict needs a request during every fault of more than 250 ms. */
+    public static final Range RATE = new Range("rate", 5, 50, CLOSED_LOOP);
 
     private static final Pattern MODE = Pattern.compile("[a-z0-9][a-z0-9_-]*");
 
@@ -39,8 +49,21 @@ public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) 
         if (groups.isEmpty()) {
             throw yaml.mistake("clients", "List at least one client.");
         }
-        Duration timeout = yaml.has("timeout") ? Fields.positive(yaml, "timeout") : Duration.ofSeconds(3);
+        Duration timeout = yaml.has("timeout") ? Fields.positive(yaml, "timeout") : Duration.ofMillis(TIMEOUT.usual());
         return new Workload(reader.kind, yaml.number("keys", 1), timeout, groups);
+    }
+
+    /** Returns the ranges of a workload and of its groups of clients by key, in the order in which to apply them. */
+    public static Map<String, Range> ranges(WorkloadKind kind) {
+        Map<String, Range> all = new LinkedHashMap<>();
+        // Each isolation level gets as many clients again, and servers limit their connections.
+        Range count = new Range("count", 1, 12, kind.needs().contains(Capability.TRANSACTIONS) ? 32 : 64);
+        List.of(TIMEOUT, count, RATE, new Range(ValueSize.KEY, 32, 96 << 10, 256 << 10))
+                .forEach(range -> all.put(range.key(), range));
+        if (kind instanceof Range.Declared declared) {
+            declared.ranges().forEach(range -> all.put(range.key(), range));
+        }
+        return all;
     }
 
     private static WorkloadKind kind(YamlMap yaml) {

@@ -1,11 +1,13 @@
 package dev.minos.scenario.internal.reuse;
 
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.claim.ValueText;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.system.ReadMode;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class SettledKeys {
     /** Keys that an episode settles. The next one rereads these, and as many older ones. */
     private static final int PER_EPISODE = 6;
+
+    /** An episode of write-once keys settles so many, and one that restarts nodes rereads so many older ones. */
+    private static final int LASTING = 30;
 
     private final List<Settled> settled = new ArrayList<>();
 
@@ -73,13 +78,16 @@ final class SettledKeys {
         }
         Reader reader = new Reader(system, run, null);
         Random random = new Random(episode.seedOr(0) + keys.number());
-        List<Settled> sample = sample(random);
+        boolean restarts = episode.faults().stream()
+                .anyMatch(fault -> FaultKind.of(fault).impact().restartsNodes());
+        List<Settled> sample = sample(restarts ? LASTING : PER_EPISODE, random);
         Rereads found = reread(reader, sample);
         if (!found.equals(Rereads.NONE)) {
             return found;
         }
         List<Settled> unread = new ArrayList<>();
-        for (ChangedKeys.Key key : changed.sample(PER_EPISODE, random)) {
+        boolean writesOnce = "1".equals(episode.workload().kind().settings().get(Data.WRITES_PER_KEY));
+        for (ChangedKeys.Key key : changed.sample(writesOnce ? LASTING : PER_EPISODE, random)) {
             unread.add(new Settled(
                     episode.name(),
                     key.name,
@@ -119,11 +127,11 @@ final class SettledKeys {
                 .orElse(null);
     }
 
-    private List<Settled> sample(Random random) {
+    private List<Settled> sample(int count, Random random) {
         int recent = Math.max(0, settled.size() - PER_EPISODE);
         List<Settled> older = new ArrayList<>(settled.subList(0, recent));
         Collections.shuffle(older, random);
-        return Stream.concat(older.stream().limit(PER_EPISODE), settled.stream().skip(recent))
+        return Stream.concat(older.stream().limit(count), settled.stream().skip(recent))
                 .toList();
     }
 

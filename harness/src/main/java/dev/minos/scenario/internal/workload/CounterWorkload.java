@@ -19,6 +19,7 @@ import dev.minos.scenario.internal.state.CounterState;
 import dev.minos.scenario.internal.workload.access.InitialValues;
 import dev.minos.scenario.promise.ReadsPromise;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.util.HashMap;
 import java.util.List;
@@ -49,10 +50,15 @@ import java.util.stream.IntStream;
  * <p>Without idempotent writes nothing is sent twice, so many adds stay indeterminate. All adds are then of 1: an
  * indeterminate add of -1 that never happened would explain a lost add. The counters are created by a write of 0.
  */
-public final class CounterWorkload implements WorkloadProvider {
+public final class CounterWorkload implements WorkloadProvider, Range.Declared {
     static final String ZERO = "0";
     private static final String PREFIX = "c";
     private static final String WRONG_COUNT = "wrong-count";
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(new Range("keys", 1, 3, 100));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

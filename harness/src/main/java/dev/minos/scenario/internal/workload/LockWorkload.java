@@ -15,6 +15,7 @@ import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.scenario.promise.internal.Exclusion;
 import dev.minos.system.Capability;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +34,19 @@ import java.util.List;
  * {@link FencingPromise} judges {@code fencing}; the register itself must be linearizable in the modes in which clients
  * read it. A setting has mutual exclusion checked too, to show that it does not hold.
  */
-public final class LockWorkload implements WorkloadProvider {
+public final class LockWorkload implements WorkloadProvider, Range.Declared {
     private static final String TTL = "ttl";
+
+    /** Clients that overstay send nothing, so there must be more clients than locks. */
+    @Override
+    public List<Range> ranges() {
+        return List.of(
+                new Range("keys", 1, 2, 4),
+                new Range(TTL, 20, 300, 1000),
+                new Range("overstay", 0, 20, 30),
+                new Range("count", 5, 6, 24),
+                new Range("rate", 20, 25, 50));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

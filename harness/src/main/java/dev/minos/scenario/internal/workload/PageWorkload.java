@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.promise.PagePromise;
 import dev.minos.system.Capability;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +24,17 @@ import java.util.Locale;
  * what was certainly there and nothing that was certainly not; and, as {@code page}, the form of all of them, also of
  * those that may be old.
  */
-public final class PageWorkload implements WorkloadProvider {
+public final class PageWorkload implements WorkloadProvider, Range.Declared {
     private static final int TO_A_PREFIX = 10;
     private static final String LIMIT = "limit";
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(
+                new Range("keys", 1, 40, 500),
+                new Range(LIMIT, 1, 15, SetWorkload.LARGEST),
+                new Range("delete", 0, 20, 70));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

@@ -16,6 +16,7 @@ import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,11 +26,21 @@ import java.util.stream.IntStream;
  * Keys that hold values: {@code write}, {@code cas}, {@code delete} and reads in every mode, one attempt each, recorded
  * under these names and judged by the model {@code kv}. The usual workload.
  */
-public final class RegisterWorkload implements WorkloadProvider {
+public final class RegisterWorkload implements WorkloadProvider, Range.Declared {
     /** The workload of a scenario that names none. */
     public static final WorkloadKind KIND = WorkloadKind.of(new RegisterWorkload());
 
     private static final String WRITES_PER_KEY = "writes-per-key";
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(
+                new Range("keys", 1, 6, 5000),
+                new Range(WRITES_PER_KEY, 1, 4, 100),
+                new Range("cas", 0, 25, 80),
+                new Range(RacingClient.OPERATION.name(), 0, 0, 60),
+                new Range("delete", 0, 20, 70));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.workload.access.InitialValues;
 import dev.minos.scenario.internal.workload.access.OneKeySet;
 import dev.minos.scenario.promise.SetPromise;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.util.List;
 
@@ -26,11 +27,17 @@ import java.util.List;
  * <p>Without idempotent writes an indeterminate change is not sent again. Without range scans or deletes a set is the
  * value of one key ({@link OneKeySet}). The history is the same in all cases.
  */
-public final class SetWorkload implements WorkloadProvider {
+public final class SetWorkload implements WorkloadProvider, Range.Declared {
     /** A page shows no more; reads of larger sets are no reads. */
     public static final int LARGEST = RangeState.LARGEST;
 
     private static final String PREFIX = "s";
+
+    /** A closed loop would soon fill a set beyond one page. */
+    @Override
+    public List<Range> ranges() {
+        return List.of(new Range("keys", 1, 2, 30), new Range("remove", 0, 20, 60), new Range("rate", 5, 20, 50));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

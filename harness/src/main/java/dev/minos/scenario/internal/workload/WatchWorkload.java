@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.promise.WatchPromise;
 import dev.minos.scenario.promise.internal.Timeliness;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
 import java.util.List;
@@ -27,9 +28,14 @@ import org.jspecify.annotations.Nullable;
  * the cursor from which it went on, its result the list of {@code [kind, key, value, version]}. At the end a last key is
  * written; whoever has been told of it has been told of everything before. Judged by {@link WatchPromise}.
  */
-public final class WatchWorkload implements WorkloadProvider {
+public final class WatchWorkload implements WorkloadProvider, Range.Declared {
     static final String PREFIX = "w.";
     private static final String MAX_SILENCE = "max-silence";
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(new Range("keys", 1, 10, 500), new Range("delete", 0, 20, 70));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

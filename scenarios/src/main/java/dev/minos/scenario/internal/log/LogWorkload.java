@@ -15,6 +15,7 @@ import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.util.HashMap;
 import java.util.List;
@@ -25,11 +26,16 @@ import java.util.stream.IntStream;
  * The clients and the model of Maelstrom's {@code kafka}, for a real store. Its consumers commit no offsets. Maelstrom
  * accepts a message that any poll has returned; here it must also be in the final read of every node.
  */
-public final class LogWorkload implements WorkloadProvider {
+public final class LogWorkload implements WorkloadProvider, Range.Declared {
     public static final String CLAIM = "return every message once and in order";
 
     /** Bounds what a new process reads to catch up. */
     private static final int WRITES_PER_KEY = 1000;
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(new Range("keys", 1, 3, 8));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.system.internal.spi.Range;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,6 +61,18 @@ public final class Choices {
     /** The same for options in descending order of weight: each weighs {@code ratio} times the one before. */
     <T> T leastTried(String subject, List<T> options, double ratio) {
         return leastTried(subject, options, String::valueOf, option -> Math.pow(ratio, options.indexOf(option)));
+    }
+
+    /** Takes turns among the usual value, both ends, and the values on either side of the usual one. */
+    int within(String subject, Range range) {
+        return switch (leastTried(
+                subject, List.of("usual", "least", "most", "more", "fewer"), SearchParameters.Decay.SLIGHT)) {
+            case "least" -> range.least();
+            case "most" -> range.most();
+            case "more" -> (int) between(range.usual() + 1, range.most() + 1) - 1;
+            case "fewer" -> (int) between(range.least() + 1, range.usual() + 1) - 1;
+            default -> range.usual();
+        };
     }
 
     FaultTemplate fault(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {

@@ -5,6 +5,7 @@ import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
+import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
@@ -77,11 +78,15 @@ record Composer(DrawContext context) {
             DataChoices data = new DataChoices(context, draft, kind);
             double factor = isAlone || kind == Pairs.Kind.REGISTERS ? 1 : kind == Pairs.Kind.OTHER ? 0.3 : 0.5;
             Duration timeout = traffic.saturates()
+                            || (traffic == TrafficProfile.USUAL && draft.steps().isEmpty())
                     ? SECOND.multipliedBy(3)
                     : clients.workload().timeout();
-            clients = data.of(Workloads.with(
-                    clients, timeout, Workloads.scaled(traffic.groups(clients.workload(), context), factor)));
-            valueBytes = data.valueBytes(clients);
+            ClientChoices crowd = new ClientChoices(context, draft);
+            Workload usual = clients.workload()
+                    .withGroups(Workloads.scaled(traffic.groups(clients.workload(), context), factor));
+            Workload drawn = isAlone ? usual.withGroups(crowd.alone(usual)) : usual;
+            clients = data.of(Workloads.with(clients, timeout, crowd.withRareReads(drawn)));
+            valueBytes = data.valueBytes(clients.workload());
         }
         // After a violation, such an episode does not wait for its replicas to converge.
         boolean stops = clients.workload().kind().isOfRegisters()
@@ -99,9 +104,11 @@ record Composer(DrawContext context) {
         Duration recovery = Duration.ofMillis(Math.max(5 * context.failover(), changesMembers ? 25_000 : 0));
         Duration within = Collections.max(List.of(clients.timing().recoverWithin(), recovery));
         Duration margin = Duration.ofMillis(context.profile().margin() * (traffic == TrafficProfile.IMPATIENT ? 2 : 1));
-        Duration warmUp = traffic.saturates()
-                ? Duration.ZERO
-                : traffic == TrafficProfile.FILLING ? Collections.max(List.of(margin, SECOND)) : margin;
+        // A verdict needs ten reads, which one idle client sends in two seconds.
+        boolean isIdle = new ClientChoices(context, faults).isFree()
+                && clients.workload().groups().stream().anyMatch(group -> Workloads.isIdle(group, context.size()));
+        Duration lead = SECOND.multipliedBy(isIdle ? 2 : traffic == TrafficProfile.FILLING ? 1 : 0);
+        Duration warmUp = traffic.saturates() ? Duration.ZERO : Collections.max(List.of(margin, lead));
         Duration time = traffic.time().plusSeconds(faults.workloads().size() / 2);
         return ScenarioBuilder.of(clients, draft -> {
             draft.timing =

@@ -6,8 +6,17 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.List;
 import java.util.Set;
 
-/** Requests for the same keys arrive together, without a fault. Many published anomalies need nothing else. */
+/**
+ * Requests for the same keys arrive together, without a fault. Many published anomalies need nothing else.
+ * Brief episodes in between try the extremes of clients and data.
+ */
 public final class Contention implements Strategy {
+    private static final int FIRST_EXTREMES = 4;
+    private static final double SHARE_UNTRIED = 0.3;
+
+    private int extremes;
+    private int races;
+
     /** Faults soon repeat themselves, whereas a rare race only needs time. So the share grows with each episode. */
     private double weight = 1;
 
@@ -18,9 +27,8 @@ public final class Contention implements Strategy {
         boolean hasFixedPrimary = !context.repertoire().promises().failsOver();
         double first =
                 context.elects() ? Share.LEAST : hasFixedPrimary ? Share.CONTENTION_AT_PRIMARY : Share.CONTENTION;
-        return context.repertoire().carriesMessages()
-                ? 0
-                : hasTransactions ? Math.min(Share.MOST_CONTENTION, weight * first) : Share.LEAST;
+        double share = hasTransactions ? Math.min(Share.MOST_CONTENTION, weight * first) : Share.LEAST;
+        return context.repertoire().carriesMessages() ? 0 : share + (extremes < FIRST_EXTREMES ? SHARE_UNTRIED : 0);
     }
 
     /** Disks and clocks that can fail would slow the nodes down. */
@@ -31,6 +39,13 @@ public final class Contention implements Strategy {
 
     @Override
     public Draft draw(DrawContext context) {
+        // A store with a fixed primary gets its first races at once.
+        boolean isEarly = context.repertoire().promises().failsOver() || extremes < 2 * races;
+        if (extremes < races || (extremes < FIRST_EXTREMES && isEarly)) {
+            extremes++;
+            return new Draft(TrafficProfile.USUAL, List.of());
+        }
+        races++;
         weight = Math.min(10, Share.CONTENTION_GROWTH * weight);
         return new Draft(TrafficProfile.DENSE, List.of());
     }

@@ -3,84 +3,83 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.ValueLimits;
+import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.system.internal.spi.Range;
+import dev.minos.system.internal.spi.ValueSize;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Draws the data of one workload in an episode. Each choice takes its turns anew for each kind of workload, with and
  * without restarts, so that each of its options soon meets all of those.
  */
 public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind kind) {
-    /** The largest value of an episode crosses a page, the usual buffers, or a small segment. Most are far shorter. */
+    /** A value of this size crosses a page. */
     private static final int PAGE = 9 << 10;
 
-    private static final int BUFFER = 96 << 10;
-    private static final int SEGMENT = 256 << 10;
     private static final int SHORTEST = 32;
+    private static final int BYTES_PER_SECOND = 2 << 20;
 
-    /** Draws keys, deletes and the length of transactions. */
+    /** Draws every key that the workload declares, within what the traffic allows. */
     Scenario of(Scenario clients) {
-        TrafficProfile traffic = draft.traffic();
-        if (traffic == TrafficProfile.IMPATIENT) {
-            return clients;
+        WorkloadKind workload = clients.workload().kind();
+        Scenario drawn = clients;
+        int steps = 0;
+        for (Range declared : workload instanceof Range.Declared own ? own.ranges() : List.<Range>of()) {
+            String key = declared.key();
+            boolean isOptional =
+                    workload.settingKeys().contains(key) && !workload.settings().containsKey(key);
+            if (draft.traffic().keeps(key) || (isOptional && !uses(key, Decay.STRONG))) {
+                continue;
+            }
+            int value = draw(draft.traffic().narrowed(declared, kind));
+            steps = key.equals(Data.MAX_STEPS) ? value : steps;
+            // Long transactions on a few keys would do little but deadlock.
+            int least = key.equals("keys") && value > 1 ? (draft.traffic().saturates() ? steps : 2 * steps) : 0;
+            drawn = Data.with(drawn, key, Math.max(least, value));
         }
-        if (traffic == TrafficProfile.BURST) {
-            return kind == Pairs.Kind.OTHER ? clients : Data.withKeys(clients, kind == Pairs.Kind.REGISTERS ? 2 : 4);
-        }
-        if (kind == Pairs.Kind.TRANSACTIONS && traffic == TrafficProfile.DENSE) {
-            // The shorter they are, the more commits and snapshots can race.
-            int steps = choose("dense steps", List.of(2, 4, 16), Decay.CLEAR);
-            return Data.withWritesPerKey(
-                    Data.withMaxSteps(Data.withKeys(clients, steps * 3 / 2), steps),
-                    choose("dense writes a key", List.of(32, 3), Decay.CLEAR));
-        }
-        if (kind == Pairs.Kind.TRANSACTIONS) {
-            // Long transactions on few keys would do little but abort.
-            int steps = choose("steps", List.of(4, 16, 2, 40), Decay.MILD);
-            int keys = choose("keys", List.of(8, 24, 4), Decay.SLIGHT) * Math.max(1, steps / 4);
-            return Data.withWritesPerKey(
-                    Data.withMaxSteps(Data.withKeys(clients, keys), steps),
-                    choose("writes a key", List.of(32, 3, 200), Decay.MILD));
-        }
-        Scenario deleting = Data.withDeletes(
-                clients,
-                choose("deletes", List.of(20, 0, 50), traffic == TrafficProfile.SPREAD ? Decay.SLIGHT : Decay.CLEAR));
-        if (kind == Pairs.Kind.OTHER) {
-            return deleting;
-        }
-        // With few keys, later writes hide what was lost. With many, no read meets the few newer writes.
-        int keys = switch (traffic) {
-            case FILLING, LASTING, TRICKLING -> choose("keys of losses", List.of(200, 30), Decay.STRONG);
-            case SPREAD -> choose("keys of chains", List.of(24, 60, 6, 2), Decay.SLIGHT);
-            default -> choose("keys", restarts() ? List.of(100, 30, 3) : List.of(3, 30, 1, 10, 100), Decay.SLIGHT);
-        };
-        Scenario keyed = Data.withKeys(deleting, keys);
-        return choose("keys last", List.of(true, false), Decay.STRONG) ? keyed : Data.withWritesPerKey(keyed, 4);
+        return drawn;
     }
 
     /** The largest value in bytes, if the store takes it; 0 for values without padding. */
-    int valueBytes(Scenario clients) {
+    int valueBytes(Workload clients) {
         TrafficProfile traffic = draft.traffic();
-        if (traffic == TrafficProfile.IMPATIENT || traffic.saturates() || wouldResendTooOften()) {
+        // Larger ones would spoil the timing of elections, or the rate of writes.
+        boolean isQuick =
+                traffic == TrafficProfile.SPREAD || traffic == TrafficProfile.FILLING || mayLeaveANodeBehind();
+        if (traffic == TrafficProfile.IMPATIENT
+                || traffic.saturates()
+                || wouldResendTooOften()
+                || !uses("padding " + isQuick, isQuick ? Decay.STRONG : 1)) {
             return 0;
         }
-        // Larger ones would spoil the timing of elections, or the rate of writes.
-        int bytes = traffic == TrafficProfile.SPREAD || traffic == TrafficProfile.FILLING || mayLeaveANodeBehind()
-                ? choose("quick values", List.of(0, PAGE), Decay.STRONG)
-                : choose("values", List.of(0, SEGMENT, PAGE, BUFFER), restarts() ? Decay.MILD : Decay.CLEAR);
-        // Each snapshot may copy all keys.
+        int bytes = isQuick
+                ? PAGE
+                : draw(Objects.requireNonNull(
+                        WorkloadReader.ranges(clients.kind()).get(ValueSize.KEY)));
+        // Each snapshot may copy all keys, and a closed loop writes thousands of them.
         int all = context.cluster().snapshotsOften() ? 2 << 20 : 32 << 20;
-        return Math.min(bytes, all / Math.max(20, clients.workload().keys()));
+        boolean writesOnce = "1".equals(clients.kind().settings().get(Data.WRITES_PER_KEY));
+        int keys = clients.groups().get(0).rate() == 0 ? 10_000 : writesOnce ? 200 : 20;
+        return Math.min(writesOnce ? Math.max(PAGE, bytes) : bytes, all / Math.max(keys, clients.keys()));
     }
 
-    /** The fitted scenario with values of up to so many bytes, as far as the store takes them. */
+    /** Pads values to at most so many bytes, as far as the store takes them. Every third episode has one fixed size. */
     public static Scenario padded(Scenario fitted, int bytes, ValueLimits limits) {
         int most = bytes == 0 ? 0 : Math.min(bytes, limits.largest(fitted.workload()));
-        return most == 0
-                ? fitted
-                : Data.withValueSize(Workloads.scaled(fitted, bytes > 2 * PAGE ? 0.4 : 1), SHORTEST, most);
+        if (most == 0) {
+            return fitted;
+        }
+        Scenario slowed = bytes > 2 * PAGE ? Workloads.scaled(fitted, 0.4) : fitted;
+        int fixed = Math.min(most, BYTES_PER_SECOND / Math.max(1, Workloads.rate(slowed)));
+        return fitted.seedOr(1) % 3 == 0
+                ? Data.withValueSize(slowed, fixed, fixed)
+                : Data.withValueSize(slowed, SHORTEST, most);
     }
 
     /** Returns whether it leaves so much data that later episodes on its cluster would be slow. */
@@ -105,7 +104,8 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
     private boolean mayLeaveANodeBehind() {
         return context.cluster().hasShortenedTimeouts()
                 && context.size() > 1
-                && draft.steps().stream().anyMatch(step -> !step.fault().targets().contains(Target.Role.ALL));
+                && draft.steps().stream()
+                        .anyMatch(step -> !step.fault().targets().contains(Target.Role.ALL));
     }
 
     private boolean restarts() {
@@ -113,8 +113,18 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
                 .anyMatch(step -> FaultKind.of(step.fault()).impact().restartsNodes());
     }
 
-    private <T> T choose(String subject, List<T> options, double ratio) {
-        return context.choices()
-                .leastTried(subject + " of " + kind + (restarts() ? " with restarts" : ""), options, ratio);
+    /** Lasting traffic mostly has the optional features, since retired and padded keys fill pages that stay untouched. */
+    private boolean uses(String feature, double odds) {
+        boolean lasts = draft.traffic() == TrafficProfile.LASTING;
+        return !context.choices()
+                .either(subject((lasts ? "lasting without " : "without ") + feature), lasts ? 2 : odds);
+    }
+
+    private int draw(Range range) {
+        return context.choices().within(subject(range.key() + " to " + range.most()), range);
+    }
+
+    private String subject(String choice) {
+        return choice + " of " + kind + (restarts() ? " with restarts" : "");
     }
 }

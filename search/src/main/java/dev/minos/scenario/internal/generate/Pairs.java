@@ -86,7 +86,10 @@ public final class Pairs {
         boolean isDue = isForAll ? all.stream().anyMatch(name -> need.applyAsInt(name) > 0) : !unmet.isEmpty();
         TrafficProfile traffic = draft.traffic();
         double rarity = Math.max(Decay.STRONG, Decay.SLIGHT * context.profile().ease());
-        boolean needsAllTime = traffic.saturates() || traffic == TrafficProfile.TRICKLING;
+        // One client, or an idle store, means nothing beside other workloads.
+        boolean variesClients = new ClientChoices(context, draft).isFree()
+                && (draft.steps().isEmpty() || !choices.either("usual clients", Decay.CLEAR));
+        boolean needsAllTime = traffic.saturates() || traffic == TrafficProfile.TRICKLING || variesClients;
         if (needsAllTime || (!isDue && !choices.either("together in " + traffic, rarity))) {
             // The others write too slowly.
             List<Kind> fit = Choices.preferring(kinds, kind -> kind == Kind.REGISTERS || !draft.waitsForManyWrites());
@@ -101,8 +104,15 @@ public final class Pairs {
         for (Kind kind : kinds) {
             List<String> names = new ArrayList<>(
                     all.stream().filter(name -> Kind.of(name) == kind).toList());
-            chosen.add(take(names, need, choices));
-            if (kind == Kind.OTHER && isForAll && names.stream().anyMatch(name -> need.applyAsInt(name) > 0)) {
+            // Races take their own turns, the most telling workload first, whatever has run under faults.
+            chosen.add(
+                    traffic == TrafficProfile.DENSE
+                            ? choices.leastTried("races of", names, Decay.CLEAR)
+                            : take(names, need, choices));
+            if (kind == Kind.OTHER
+                    && isForAll
+                    && !variesClients
+                    && names.stream().anyMatch(name -> need.applyAsInt(name) > 0)) {
                 // There are many of these.
                 chosen.add(take(names, need, choices));
             }
@@ -128,8 +138,8 @@ public final class Pairs {
     private static double weight(Kind kind, TrafficProfile traffic) {
         return switch (kind) {
             case REGISTERS -> traffic == TrafficProfile.TRICKLING ? 6 : 1;
-            case TRANSACTIONS -> traffic.saturates() ? 6 : traffic == TrafficProfile.SPREAD ? 0.5 : 2;
-            case OTHER -> 0.1;
+            case TRANSACTIONS -> traffic.saturates() ? 6 : traffic == TrafficProfile.SPREAD ? 0.5 : 1;
+            case OTHER -> traffic == TrafficProfile.USUAL ? 0.4 : 0.1;
         };
     }
 

@@ -3,7 +3,10 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.data.Data;
+import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.system.internal.spi.Range;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,7 @@ public enum TrafficProfile {
     SPREAD(0.3),
     /** Many writes, which begin well before the first fault. */
     FILLING(1),
-    /** More reads than writes, so that a single lost write is read before another replaces it. */
+    /** A single lost write must show, so keys are mostly written once, or else read before they are written again. */
     LASTING(0.7),
     /** So few requests that a node which was away for long still gets them from a log. */
     TRICKLING(0.08),
@@ -48,7 +51,42 @@ public enum TrafficProfile {
 
     /** The length of an episode without faults. */
     Duration time() {
-        return Duration.ofSeconds(this == BURST ? 1 : this == DENSE ? 6 : 3);
+        return Duration.ofSeconds(this == DENSE ? 6 : this == BURST || this == USUAL ? 1 : 3);
+    }
+
+    /** Returns whether {@link DataChoices} leaves this key as the clients have it. */
+    boolean keeps(String key) {
+        return this == IMPATIENT
+                || WorkloadReader.GROUP_KEYS.contains(key)
+                || (this == BURST && !key.equals("keys"))
+                || (this != USUAL && key.equals("racing-cas"));
+    }
+
+    /** Returns the part of a declared range in which this traffic keeps its aim. */
+    Range narrowed(Range range, Pairs.Kind kind) {
+        String key = range.key();
+        boolean ofRegisters = kind == Pairs.Kind.REGISTERS;
+        if (key.equals("keys") && kind != Pairs.Kind.OTHER) {
+            // With few keys, later writes hide what was lost. With many, no read meets the few newer writes.
+            return switch (this) {
+                case BURST -> ofRegisters ? new Range(key, 2, 2, 2) : new Range(key, 4, 4, 4);
+                case DENSE -> new Range(key, range.least(), 4, 12);
+                case SPREAD -> ofRegisters ? new Range(key, 4, 24, 60) : new Range(key, 4, 8, 24);
+                case FILLING, LASTING, TRICKLING -> ofRegisters ? new Range(key, 30, 200, range.most()) : range;
+                default -> range;
+            };
+        }
+        return switch (key) {
+            case Data.WRITES_PER_KEY ->
+                this == DENSE
+                        ? new Range(key, 1, 3, 32)
+                        : this == LASTING && ofRegisters ? new Range(key, 1, 1, 1) : range;
+            // The shorter transactions are, the more commits and snapshots can race.
+            case Data.MAX_STEPS -> this == DENSE ? new Range(key, 2, 4, 16) : range;
+            // A compare-and-set often writes nothing.
+            case "cas" -> this == USUAL || this == DENSE ? range : new Range(key, 0, 20, 30);
+            default -> range;
+        };
     }
 
     /** @param usual the clients as their source has drawn them */

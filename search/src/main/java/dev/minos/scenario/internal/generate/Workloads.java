@@ -9,13 +9,12 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,13 +29,8 @@ public final class Workloads {
     private Workloads() {}
 
     static Scenario registers(int nodes, long failover, Choices choices) {
-        Map<OperationKind, Integer> mix = new HashMap<>(Map.of(OperationKind.of("write"), 5));
-        if (choices.chance(Chance.COMPARE_AND_SET)) {
-            mix.put(OperationKind.of("cas"), choices.any(List.of(2, 5)));
-            // A client expects the value that it last saw.
-            mix.put(READ.inMode("consistent"), 3);
-        }
-
+        // A compare-and-set expects the value that its client last saw.
+        Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 4, READ.inMode("consistent"), 1);
         int perNode = nodes == 1 ? 6 : choices.any(List.of(1, 2, 3));
         int rate = (int) Math.max(5, choices.between(100, 400) / ((long) nodes * perNode));
         List<ClientGroup> groups = new ArrayList<>();
@@ -71,15 +65,31 @@ public final class Workloads {
 
     static Scenario scaled(Scenario clients, double factor) {
         Workload workload = clients.workload();
-        return with(clients, workload.timeout(), scaled(workload.groups(), factor));
+        // A group with one slow client at each node has no request to spare for a verdict.
+        return with(
+                clients,
+                workload.timeout(),
+                workload.groups().stream()
+                        .map(group -> isIdle(group, clients.nodes())
+                                ? group
+                                : scaled(List.of(group), factor).get(0))
+                        .toList());
+    }
+
+    static boolean isIdle(ClientGroup group, int nodes) {
+        return group.clients() == nodes && group.rate() == WorkloadReader.RATE.least();
+    }
+
+    /** Returns the requests per second of all clients but those in closed loops. */
+    static int rate(Scenario clients) {
+        return clients.workload().groups().stream()
+                .mapToInt(group -> group.clients() * group.rate())
+                .sum();
     }
 
     /** Slows built-in workloads that run at once down to about so many requests per second. */
     public static List<Scenario> within(int rate, List<Scenario> parts) {
-        double offered = parts.stream()
-                .flatMap(part -> part.workload().groups().stream())
-                .mapToLong(group -> (long) group.clients() * group.rate())
-                .sum();
+        double offered = parts.stream().mapToInt(Workloads::rate).sum();
         return parts.stream()
                 .map(part -> offered > rate && mayVary(part) ? scaled(part, rate / offered) : part)
                 .toList();
@@ -89,8 +99,9 @@ public final class Workloads {
     public static Duration timeout(long failover, Choices choices) {
         long scale = Math.min(failover, Generator.LONGEST_SCALE_MILLIS);
         boolean isShort = choices.either("short timeout", Decay.HALF);
-        long millis = isShort ? choices.between(scale * 0.25, scale * 0.5) : choices.between(scale * 2.0, scale * 5.0);
-        return Duration.ofMillis(Math.max(250, Math.min(10_000, millis)));
+        long millis = isShort ? choices.between(scale * 0.15, scale * 0.5) : choices.between(scale * 2.0, scale * 5.0);
+        return Duration.ofMillis(
+                Math.max(WorkloadReader.TIMEOUT.least(), Math.min(WorkloadReader.TIMEOUT.most(), millis)));
     }
 
     public static Scenario withTimeout(Scenario scenario, Duration timeout) {

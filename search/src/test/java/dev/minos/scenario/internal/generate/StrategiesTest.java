@@ -1,7 +1,5 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.Fault;
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -27,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -143,8 +142,8 @@ final class StrategiesTest {
     void aNodeThatFallsBehindUnderAShortenedTimeoutMissesNoLargeValues() {
         ClusterSettings hurried = new ClusterSettings(3, Map.of("election-timeout", "75ms..150ms"), Set.of());
         Map.of("kill all", true, "kill first-leader", false, "pause it", false).forEach((line, areLarge) -> {
-            Strategy.Draft draft =
-                    new Strategy.Draft(TrafficProfile.USUAL, List.of(When.then(0).inject(Fault.parse(line), 100)));
+            Strategy.Draft draft = new Strategy.Draft(
+                    TrafficProfile.USUAL, List.of(When.then(0).inject(Fault.parse(line), 100)));
             assertEquals(
                     areLarge,
                     IntStream.range(0, 20)

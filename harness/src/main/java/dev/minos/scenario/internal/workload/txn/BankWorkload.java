@@ -9,7 +9,9 @@ import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.system.Guarantee;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -17,12 +19,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers between accounts, and reads of all balances. It has no levels: a constant total does not prove one. */
-public final class BankWorkload implements WorkloadProvider {
+public final class BankWorkload implements WorkloadProvider, Range.Declared {
     static final String OPEN = "open";
     static final String TRANSFER = "transfer";
 
     private static final String BALANCE = "balance";
     private static final int MOST_ACCOUNTS = 100;
+
+    @Override
+    public List<Range> ranges() {
+        return List.of(new Range("keys", 2, 8, MOST_ACCOUNTS), new Range(BALANCE, 1, 20, 1_000_000));
+    }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {

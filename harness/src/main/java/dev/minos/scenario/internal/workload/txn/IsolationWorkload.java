@@ -12,6 +12,7 @@ import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
+import dev.minos.system.internal.spi.Range;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,8 +29,18 @@ public final class IsolationWorkload {
     private static final Set<String> LEVELS =
             IsolationLevel.decided().stream().map(IsolationLevel::text).collect(Collectors.toUnmodifiableSet());
 
+    private interface Ranges extends Range.Declared {
+        @Override
+        default List<Range> ranges() {
+            return List.of(
+                    new Range(MAX_STEPS, 1, 4, 50),
+                    new Range("keys", 1, 8, 2000),
+                    new Range(WRITES_PER_KEY, 1, 32, 200));
+        }
+    }
+
     /** Transactions that append unique elements to lists. A read of a list shows the order of all its appends. */
-    public static final class ListAppend implements WorkloadProvider {
+    public static final class ListAppend implements WorkloadProvider, Ranges {
         @Override
         public WorkloadDefinition define(YamlMap settings) {
             return of(TransactionModel.LIST_APPEND, "read and append to lists", settings);
@@ -37,7 +48,7 @@ public final class IsolationWorkload {
     }
 
     /** Transactions that write unique values. Each reads a key before it first writes it, which shows the order of writes. */
-    public static final class RwRegister implements WorkloadProvider {
+    public static final class RwRegister implements WorkloadProvider, Ranges {
         @Override
         public WorkloadDefinition define(YamlMap settings) {
             return of(TransactionModel.RW_REGISTER, "read and write registers", settings);
