@@ -3,6 +3,7 @@ package dev.minos.kv.raft;
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.MemberCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
@@ -190,7 +191,7 @@ public final class Membership {
         running.cancel();
         // The join may complete all the same; then there is a member to remove.
         return timed(running.result().handle((done, failure) -> id))
-                .thenComposeAsync(this::removeMember)
+                .thenComposeAsync(this::removeMember, Daemons.BLOCKING)
                 .thenApply(removal -> removal == Removal.REMOVED ? removal : Removal.JOIN_CANCELLED);
     }
 
@@ -207,9 +208,11 @@ public final class Membership {
                         : CompletableFuture.completedFuture(true);
         String tooFew = "without " + id + ", too few voters sync their logs in time to form a quorum";
         return keepsQuorum
-                .thenComposeAsync(keeps -> keeps
-                        ? removeIfUnmoved(current, next)
-                        : busy(tooFew + "; remove those that are down or stalled first"))
+                .thenComposeAsync(
+                        keeps -> keeps
+                                ? removeIfUnmoved(current, next)
+                                : busy(tooFew + "; remove those that are down or stalled first"),
+                        Daemons.BLOCKING)
                 .thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
     }
 
@@ -230,9 +233,12 @@ public final class Membership {
             return transferNow(id);
         }
         return check.canLead(id)
-                .thenComposeAsync(can -> can
-                        ? transferNow(id)
-                        : busy(id + " has not synced a new log entry in time, so it cannot lead now; try again"));
+                .thenComposeAsync(
+                        can -> can
+                                ? transferNow(id)
+                                : busy(id
+                                        + " has not synced a new log entry in time, so it cannot lead now; try again"),
+                        Daemons.BLOCKING);
     }
 
     /** Ratis rejects all writes meanwhile. */
@@ -278,17 +284,19 @@ public final class Membership {
         return transfer(to, timeout)
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 // Ratis may complete it with its server locked, and whoever is asked next needs that lock.
-                .handleAsync((done, failure) -> {
-                    if (failure == null) {
-                        log.atInfo().addKeyValue("to", to).log("handed the leadership over");
-                        return CompletableFuture.<Void>completedFuture(null);
-                    }
-                    log.atInfo()
-                            .addKeyValue("to", to)
-                            .addKeyValue("reason", failure.toString())
-                            .log("did not take the leadership over");
-                    return handOver(followers.subList(1, followers.size()), timeout);
-                })
+                .handleAsync(
+                        (done, failure) -> {
+                            if (failure == null) {
+                                log.atInfo().addKeyValue("to", to).log("handed the leadership over");
+                                return CompletableFuture.<Void>completedFuture(null);
+                            }
+                            log.atInfo()
+                                    .addKeyValue("to", to)
+                                    .addKeyValue("reason", failure.toString())
+                                    .log("did not take the leadership over");
+                            return handOver(followers.subList(1, followers.size()), timeout);
+                        },
+                        Daemons.BLOCKING)
                 .thenCompose(next -> next);
     }
 
@@ -298,13 +306,20 @@ public final class Membership {
     }
 
     private CompletableFuture<Void> transfer(RaftPeerId target, Duration timeout) {
-        return requestTransfer(target, timeout).whenCompleteAsync((done, failure) -> {
-            if (failure != null && NEVER_OVER.matcher(failure.toString()).find()) {
-                // Ratis believes that it is still under way, and refuses every write. To lead no more ends that.
-                log.atWarn().addKeyValue("to", target).log("a transfer could not begin: this member steps down");
-                requestTransfer(null, timeout);
-            }
-        });
+        return requestTransfer(target, timeout)
+                .whenCompleteAsync(
+                        (done, failure) -> {
+                            if (failure != null
+                                    && NEVER_OVER.matcher(failure.toString()).find()) {
+                                // Ratis believes that it is still under way, and refuses every write. To lead no more
+                                // ends that.
+                                log.atWarn()
+                                        .addKeyValue("to", target)
+                                        .log("a transfer could not begin: this member steps down");
+                                requestTransfer(null, timeout);
+                            }
+                        },
+                        Daemons.BLOCKING);
     }
 
     /** @param target null for whoever is elected */
@@ -392,7 +407,7 @@ public final class Membership {
             if (Failure.unwrap(failure) instanceof IllegalStateException unexpected) {
                 // Ratis keeps such a change as pending, and fails all later ones while this member leads.
                 log.error("a membership change failed unexpectedly: this member steps down", unexpected);
-                CompletableFuture.runAsync(this::stepDown);
+                CompletableFuture.runAsync(this::stepDown, Daemons.BLOCKING);
             }
             // Who has led may have sent the change to the others, and the next leader may carry it out.
             boolean mayHappen = led && Failure.unwrap(failure) instanceof NotLeadingException;
