@@ -118,8 +118,9 @@ final class KeyReads {
     synchronized List<Operation> missing() {
         return in(strongestMode()).values().stream()
                 .map(Response::lacks)
-                .reduce((some, others) ->
-                        some.stream().filter(Set.copyOf(others)::contains).toList())
+                .reduce((some, others) -> some.equals(others)
+                        ? some
+                        : some.stream().filter(Set.copyOf(others)::contains).toList())
                 .orElse(List.of());
     }
 

@@ -192,15 +192,13 @@ public final class WarmCluster implements AutoCloseable {
         if (!next.stream().allMatch(one -> ReusePolicy.canFollow(before, one) && ReusePolicy.seesEvents(system, one))) {
             return false;
         }
-        // A node that crashed after the last episode is a finding, which this episode reports.
-        if (shared.hasUnjudgedFailure()) {
-            return true;
-        }
-        return before.size() < MAX_EPISODES
+        boolean isHealthy = before.size() < MAX_EPISODES
                 && shared.logBytes() < MAX_LOG_BYTES
                 && shared.problem() == null
                 && (next.stream().noneMatch(ReusePolicy::watches)
                         || ClusterLease.currentCursor(system).isPresent());
+        // A node that crashed after the last episode is a finding, which this episode reports.
+        return isHealthy || shared.hasUnjudgedFailure();
     }
 
     /** Makes clusters that can also take these faults. */

@@ -115,8 +115,11 @@ public final class LogScan {
 
     private void scan(String node, Map<Place, Clause> reasons) throws IOException {
         NodeOutput log = new NodeOutput(nodes.resolve(node));
+        long size = log.size();
+        // These events are complete only for the lines that had been written before.
+        List<ProcessEvent> eventsSoFar = events.apply(node);
         Harmless known = harmless.get(node);
-        if (known == null || known.bytes() > log.size()) {
+        if (known == null || known.bytes() > size) {
             known = new Harmless(0, 0);
         }
         long end = known.bytes();
@@ -135,7 +138,10 @@ public final class LogScan {
                 for (String line :
                         new String(bytes, StandardCharsets.UTF_8).lines().toList()) {
                     number++;
-                    if (isCrash(new Place(node, number), line, end) && count++ == 0) {
+                    if (rules.isCrash(line, Set.of(), Set.of())
+                            && isUnexcused(
+                                    new Place(node, number), line, end, end <= size ? eventsSoFar : events.apply(node))
+                            && count++ == 0) {
                         first = cut(line, KEPT);
                         firstNumber = number;
                     }
@@ -156,11 +162,8 @@ public final class LogScan {
         }
     }
 
-    private boolean isCrash(Place place, String line, long endByte) {
-        if (!rules.isCrash(line, Set.of(), Set.of())) {
-            return false;
-        }
-        ExitRule.Judgement judgement = ExitRule.ofLine(events.apply(place.node), line, endByte, fault -> {
+    private boolean isUnexcused(Place place, String line, long endByte, List<ProcessEvent> ofNode) {
+        ExitRule.Judgement judgement = ExitRule.ofLine(ofNode, line, endByte, fault -> {
             Set<String> verb = Set.of(FaultKind.verbOf(fault.fault()));
             return !rules.isCrash(line, verb, fault.kind() == ProcessEvent.Kind.FAULT_HERE ? verb : Set.of());
         });
