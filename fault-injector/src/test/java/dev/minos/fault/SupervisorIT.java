@@ -115,11 +115,11 @@ final class SupervisorIT {
     }
 
     private List<Kind> kinds(String node) {
-        return supervisor.events(node).stream().map(ProcessEvent::kind).toList();
+        return supervisor.logs().events(node).stream().map(ProcessEvent::kind).toList();
     }
 
     private List<Verdict> exits(String node) {
-        return ExitRule.ofExits(supervisor.events(node)).values().stream()
+        return ExitRule.ofExits(supervisor.logs().events(node)).values().stream()
                 .map(ExitRule.Judgement::verdict)
                 .toList();
     }

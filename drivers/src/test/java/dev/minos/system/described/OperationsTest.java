@@ -13,6 +13,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.FaultLog.Phase;
 import dev.minos.fault.Injector;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.system.Capability;
 import dev.minos.system.described.internal.admin.Operation;
 import dev.minos.system.described.internal.admin.OperationEffect;
@@ -23,7 +24,9 @@ import dev.minos.testing.TakesLong;
 import dev.minos.yaml.FileMistakeException;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +59,8 @@ final class OperationsTest {
     private Supplier<String> leader = () -> "n1";
     private boolean isRunning = true;
     private int looksUntilUp;
+    private boolean isOverBudget;
+    private InetSocketAddress ofN1 = n1.address();
 
     @TempDir
     private Path directory = Path.of("");
@@ -73,7 +78,7 @@ final class OperationsTest {
 
         @Override
         public InetSocketAddress address(String node) {
-            return (node.equals("n1") ? n1 : n2).address();
+            return node.equals("n1") ? ofN1 : n2.address();
         }
 
         @Override
@@ -132,7 +137,9 @@ final class OperationsTest {
                             .effect(fault);
                 }
             };
-            new Injector(cluster, log, 1)
+            Supervisor supervisor = new Supervisor(cluster);
+            supervisor.deadline().limitFaults(() -> isOverBudget);
+            new Injector(cluster, log, 1, supervisor)
                     .inject(Fault.parse("admin it " + target))
                     .close();
         }
@@ -192,6 +199,28 @@ final class OperationsTest {
         n2.then(200, "");
         assertEndsAs(
                 Phase.FAILED, "'verify' was not confirmed", run("{post: /x, verify: {get: /y}, timeout: 1s}", "n2"));
+    }
+
+    @Test
+    void theBudgetEndsTheWaitForAResponseButNotTheWaitForTheNode() throws IOException {
+        isOverBudget = true;
+        looksUntilUp = 3;
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ofN1 = (InetSocketAddress) silent.getLocalSocketAddress();
+            assertEndsAs(
+                    Phase.FAILED, "may have taken effect: there was no response", run("{post: /x, timeout: 8s}", "n1"));
+        }
+        assertEquals(-1, looksUntilUp);
+    }
+
+    @Test
+    @TakesLong
+    void theBudgetLetsACommandFinishAndBeUndoneButDoesNotRepeatIt() throws IOException {
+        isOverBudget = true;
+        assertEndsAs(Phase.FAILED, "may have taken effect", run("""
+                {command: [sh, -c, 'sleep 3.5; echo done >> {home}/log; false'], timeout: 6s,
+                   undo: {command: [sh, -c, 'echo undone >> {home}/log']}}""", "n1"));
+        assertEquals(List.of("done", "undone"), Files.readAllLines(directory.resolve("log")));
     }
 
     @Test

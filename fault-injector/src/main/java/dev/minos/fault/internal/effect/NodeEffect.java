@@ -8,6 +8,7 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.life.RecoveryDeadline;
+import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import java.util.List;
@@ -55,7 +56,7 @@ abstract class NodeEffect implements Effect, RecoveryDeadline.Shared {
 
     /** Whether a trigger holds a step of the node, which then has this fate.  */
     final boolean strikeStep(String node, DiskSteps.Fate fate) {
-        DiskSteps steps = stepsOf(cluster, node);
+        DiskSteps steps = Supervisor.stepsOf(cluster, node);
         NodeProcess process = cluster.process(node);
         // The process's lock always comes before the disk's.
         synchronized (process) {
@@ -75,11 +76,6 @@ abstract class NodeEffect implements Effect, RecoveryDeadline.Shared {
             facts.put(FileStep.EVIDENCE, struck.text());
         }
         return new Evidence(evidence.proven(), facts);
-    }
-
-    static @Nullable DiskSteps stepsOf(Cluster cluster, String node) {
-        Disk disk = cluster.nodes().contains(node) ? cluster.disk(node) : null;
-        return disk == null ? null : disk.steps();
     }
 
     final Disk diskOf(String node) throws CannotInjectException {

@@ -22,6 +22,7 @@ public final class RecoveryDeadline {
 
     private boolean hasExpiredAmidFaults;
     private boolean isMissed;
+    private volatile BooleanSupplier isOverBudget = () -> false;
 
     /** An effect that waits for nodes. */
     public interface Shared {
@@ -37,6 +38,15 @@ public final class RecoveryDeadline {
     public RecoveryDeadline(Duration recovery, Duration start) {
         this.limit = recovery.plus(start);
         this.start = start;
+    }
+
+    /** Sets the condition that ends the run's time for faults. It never shortens the time to recover. */
+    public void limitFaults(BooleanSupplier isOver) {
+        isOverBudget = isOver;
+    }
+
+    public boolean isOverBudget() {
+        return isOverBudget.getAsBoolean();
     }
 
     synchronized void injecting(Effect fault) {

@@ -7,8 +7,6 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Renewal;
 import dev.minos.fault.Waiting;
-import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.Threads;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,12 +23,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restarts the nodes of a cluster whose exit was no crash, as its operator would, unless a fault holds them down. It also
- * tells each {@link ProcessLog} of the faults and of the node's service. Safe for use by many threads.
+ * Restarts the nodes of a cluster whose exit was no crash, as its operator would, unless a fault holds them down.
+ * Safe for use by many threads.
  */
 public final class Supervisor implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -44,25 +40,15 @@ public final class Supervisor implements AutoCloseable {
 
     private static final Duration JOINED = Duration.ofSeconds(60);
 
-    /** The cluster counts as taking writes for so long after it has acknowledged one. */
-    private static final Duration WRITING = Duration.ofSeconds(1);
-
     private final Cluster cluster;
-    private final Map<String, ProcessLog> logs = new ConcurrentHashMap<>();
+    private final ProcessLogs logs;
     private final Map<String, NodeProcess> processes = new ConcurrentHashMap<>();
-    private final Map<Effect, ActiveFault> faults = new ConcurrentHashMap<>();
-    private final Map<Effect, List<ProcessLog.Exposure>> exposures = new ConcurrentHashMap<>();
     private final Map<String, Exception> failures = new ConcurrentHashMap<>();
-    private final Map<String, Integer> taken = new ConcurrentHashMap<>();
-    private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicInteger restarts = new AtomicInteger();
-    private final Map<String, Duration> starting = new ConcurrentHashMap<>();
+    private final Map<String, Start> starting = new ConcurrentHashMap<>();
     private final Thread thread = Threads.daemon("supervisor", this::supervise);
     private volatile Store store;
     private volatile RecoveryDeadline deadline = new RecoveryDeadline();
-
-    private volatile long wroteNanos = System.nanoTime() - WRITING.toNanos();
-
     private volatile boolean isClosed;
 
     /**
@@ -74,9 +60,12 @@ public final class Supervisor implements AutoCloseable {
      */
     public record Store(Supplier<List<String>> members, int quorum, Set<String> loggedVerbs, Duration start) {}
 
+    private record Start(BooleanSupplier isDone, Duration patience) {}
+
     /** Until {@link #start}, it restarts a node only when a fault of that node is healed. */
     public Supervisor(Cluster cluster) {
         this.cluster = cluster;
+        this.logs = new ProcessLogs(cluster);
         this.store = new Store(cluster::nodes, 1, Set.of(), Duration.ZERO);
     }
 
@@ -87,10 +76,11 @@ public final class Supervisor implements AutoCloseable {
      */
     public void start(Store started, Function<String, Path> logOf) {
         store = started;
-        for (String node : cluster.nodes()) {
-            process(node).ifPresent(process -> processes.put(node, process));
-            logs.put(node, process(node).map(NodeProcess::lives).orElseGet(() -> new ProcessLog(logOf.apply(node))));
-        }
+        cluster.nodes().forEach(node -> process(node).ifPresent(process -> processes.put(node, process)));
+        logs.start(
+                started.quorum,
+                started.loggedVerbs,
+                node -> process(node).map(NodeProcess::lives).orElseGet(() -> new ProcessLog(logOf.apply(node))));
         thread.start();
     }
 
@@ -102,14 +92,8 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    public List<ProcessEvent> events(String node) {
-        return Optional.ofNullable(logs.get(node)).map(ProcessLog::events).orElse(List.of());
-    }
-
-    /** The node's events since the previous call, so that one run reports each. */
-    public List<ProcessEvent> takeEvents(String node) {
-        List<ProcessEvent> all = events(node);
-        return all.subList(Objects.requireNonNullElse(taken.put(node, all.size()), 0), all.size());
+    public ProcessLogs logs() {
+        return logs;
     }
 
     /** Begins a run, whose cluster has this time to recover from a fault. */
@@ -121,83 +105,18 @@ public final class Supervisor implements AutoCloseable {
         return deadline;
     }
 
-    /** Notes a request that the node has served. */
-    public void served(String node, long requestedNanos) {
-        saw(node, Kind.CAME_UP, requestedNanos);
-    }
-
-    public void wrote(String node, long requestedNanos) {
-        wroteNanos = System.nanoTime();
-        saw(node, Kind.WROTE, requestedNanos);
-    }
-
-    /** Notes a status in which the node was ready. A store may report that while it still looks for its peers. */
-    public void wasReady(String node, long requestedNanos) {
-        if (!isCutOff(node)) {
-            served(node, requestedNanos);
-        }
-        if (requestedNanos - wroteNanos < WRITING.toNanos()) {
-            saw(node, Kind.FOLLOWED, requestedNanos);
-        }
-    }
-
-    private void saw(String node, Kind sign, long requestedNanos) {
-        ProcessLog log = logs.get(node);
-        if (log != null) {
-            log.saw(sign, requestedNanos);
-        }
-    }
-
-    private boolean isCutOff(String node) {
-        ProcessLog log = logs.get(node);
-        return log != null && log.isCutOff();
-    }
-
     /** To be called before a fault is injected. If it can take nodes down, they stay down until {@link #release}. */
     public void hold(Fault fault, Effect effect) {
-        ActiveFault active = new ActiveFault(numbers.incrementAndGet(), fault, effect);
-        faults.put(effect, active);
+        logs.injecting(fault, effect);
         deadline.injecting(effect);
         if (effect instanceof RecoveryDeadline.Shared waiting) {
             waiting.share(deadline);
         }
-        tell(active, node -> active.nodes().contains(node) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE);
-        if (active.kind().impact() == Impact.MAY_END) {
-            // The effect cannot see the errors of a user's own kind of process, so the node and the time decide.
-            exposures.put(
-                    effect,
-                    active.nodes().stream()
-                            .map(logs::get)
-                            .filter(log -> log != null && !log.hasProcesses())
-                            .map(log -> log.expose(fault.line(), ProcessLog.ErrorCount.UNSEEN))
-                            .toList());
-        }
-    }
-
-    private void tell(ActiveFault changed, Function<String, Kind> event) {
-        logs.forEach((node, log) -> {
-            log.cutOffBy(() -> cutOffBy(node));
-            if (changed.isAmong(store.loggedVerbs)) {
-                log.add(event.apply(node), changed.number(), changed.fault().line());
-            }
-        });
-    }
-
-    /** One of the faults that keep the node from a quorum or from a service; null if it reaches both. */
-    private @Nullable String cutOffBy(String node) {
-        Function<String, Stream<String>> obstacle = other -> faults.values().stream()
-                .filter(one -> one.separates(node, other))
-                .limit(1)
-                .map(one -> one.fault().line());
-        List<String> ofPeers = logs.keySet().stream().flatMap(obstacle).toList();
-        return logs.size() - ofPeers.size() < store.quorum
-                ? ofPeers.get(0)
-                : cluster.services().stream().flatMap(obstacle).findFirst().orElse(null);
     }
 
     /** To be called when a fault has been undone. Returns the nodes that had exited by themselves and now start. */
     public List<String> release(Effect effect) throws IOException {
-        ActiveFault active = faults.get(effect);
+        ActiveFault active = logs.faults().get(effect);
         List<String> started = new ArrayList<>();
         if (active == null) {
             return started;
@@ -211,54 +130,41 @@ public final class Supervisor implements AutoCloseable {
             }
             return started;
         } finally {
-            Stream.ofNullable(exposures.remove(effect)).flatMap(List::stream).forEach(ProcessLog.Exposure::close);
-            faults.remove(effect);
-            tell(active, node -> Kind.HEALED);
+            logs.healed(effect, active);
             deadline.healed(effect);
         }
     }
 
     private void supervise() {
         while (!isClosed) {
-            logs.values().forEach(ProcessLog::refresh);
+            logs.refresh();
             // Replacing a node changes the members, which must not begin amid other faults.
-            bringBack(faults::isEmpty);
+            bringBack(logs.faults()::isEmpty);
             LockSupport.parkNanos(PERIOD.toNanos());
         }
-    }
-
-    /** Whether the node is known to have no process. This never blocks. */
-    public boolean isDown(String node) {
-        ProcessLog log = logs.get(node);
-        return log != null && log.isDown();
     }
 
     /** Waits for the nodes that have exited, which the next fault would otherwise take for running. */
     public void catchUp() {
         bringBack(() -> true);
-        starting.forEach((node, patience) -> {
+        starting.forEach((node, start) -> {
             NodeProcess process = cluster.process(node);
             boolean ignored = Waiting.until(
-                    () -> !process.isAlive()
-                            || isHeld(node)
-                            || isCutOff(node)
-                            || (patience.equals(JOINED) ? Renewal.isDone(cluster, node) : cluster.isUp(node)),
-                    patience.minus(process.lives().sinceStart()));
+                    () -> !process.isAlive() || logs.isHeld(node) || logs.isCutOff(node) || start.isDone.getAsBoolean(),
+                    start.patience.minus(logs.sinceStart(node)));
             starting.remove(node);
         });
     }
 
     private synchronized void bringBack(BooleanSupplier mayReplace) {
         processes.forEach((node, process) -> {
-            BooleanSupplier isDue = () -> !isClosed
-                    && !isHeld(node)
-                    && Objects.requireNonNull(logs.get(node)).sinceStart().compareTo(BACK_OFF) > 0;
+            BooleanSupplier isDue = () ->
+                    !isClosed && !logs.isHeld(node) && logs.sinceStart(node).compareTo(BACK_OFF) > 0;
             try {
                 if (restart(process, isDue)) {
-                    starting.put(node, RESTARTED);
-
+                    starting.put(node, new Start(() -> cluster.isUp(node), RESTARTED));
                 } else if (isDue.getAsBoolean() && isLost(process) && mayReplace.getAsBoolean() && replace(node)) {
-                    starting.put(node, JOINED);
+                    starting.put(node, new Start(() -> Renewal.isDone(cluster, node), JOINED));
                 } else if (isDue.getAsBoolean()) {
                     failures.remove(node);
                 }
@@ -266,10 +172,6 @@ public final class Supervisor implements AutoCloseable {
                 failures.put(node, e);
             }
         });
-    }
-
-    private boolean isHeld(String node) {
-        return faults.values().stream().anyMatch(fault -> fault.holdsDown(node));
     }
 
     private boolean restart(NodeProcess process, BooleanSupplier isDue) throws IOException {
@@ -302,12 +204,16 @@ public final class Supervisor implements AutoCloseable {
         NodeProcess process = cluster.process(node);
         synchronized (process) {
             if (!process.isAlive()) {
-                Optional.ofNullable(cluster.nodes().contains(node) ? cluster.disk(node) : null)
-                        .map(Disk::steps)
-                        .ifPresent(DiskSteps::restarted);
+                Optional.ofNullable(stepsOf(cluster, node)).ifPresent(DiskSteps::restarted);
                 process.start();
             }
         }
+    }
+
+    /** Null for a service, and for a node whose disk does not report its steps. */
+    public static @Nullable DiskSteps stepsOf(Cluster cluster, String node) {
+        Disk disk = cluster.nodes().contains(node) ? cluster.disk(node) : null;
+        return disk == null ? null : disk.steps();
     }
 
     private boolean hasExited(NodeProcess process) {

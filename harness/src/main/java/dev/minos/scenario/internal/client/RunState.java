@@ -33,6 +33,7 @@ public final class RunState {
     private volatile boolean failed;
     private volatile String phase = "starting";
     private volatile long begunNanos;
+    private volatile long faultsBegunNanos = createdNanos;
     private volatile Listener listener = (operation, node, reply, tookNanos) -> {};
 
     /** What the workloads that run under the same faults have in common. */
@@ -184,8 +185,12 @@ public final class RunState {
 
     /** Begins the time of the faults, and returns the condition that ends them. */
     public BooleanSupplier beginFaults() {
-        long begun = System.nanoTime();
-        return () -> ending() || isOverBudget.test(Duration.ofNanos(System.nanoTime() - begun));
+        faultsBegunNanos = System.nanoTime();
+        return () -> ending() || isOverBudget();
+    }
+
+    public boolean isOverBudget() {
+        return isOverBudget.test(Duration.ofNanos(System.nanoTime() - faultsBegunNanos));
     }
 
     /** The cluster serves and clients start: from now on the scenario's times count. */

@@ -173,7 +173,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         }
         SystemUnderTest system = cluster.system;
         LogScan scan = new LogScan(
-                cluster.home.nodes(), system.logRules(), node -> supervisor().events(node));
+                cluster.home.nodes(), system.logRules(), supervisor().logs()::events);
         logs.forEach((node, log) -> scan.skip(node, log.assigned()));
         try {
             system.fetchLogs();

@@ -128,7 +128,7 @@ public final class RunExecution {
             List<String> troubles;
             try (EventMonitor events = EventMonitor.start(
                     system, run, processes::logStart, writes::fromNow, sampler::expectChange, situations)) {
-                sampler.reportTo(events, supervisor);
+                sampler.reportTo(events, supervisor.logs());
                 faults.onEntry(events::fault);
                 troubles = drive(faults, events, machine);
             }
@@ -254,6 +254,7 @@ public final class RunExecution {
             if (tally != null) {
                 tally.follow(injector);
             }
+            supervisor.deadline().limitFaults(state::isOverBudget);
             new Phases(run, state, writes, conditions, failures).follow(injector, workloads, events);
             saturation = load.read();
             workloads.concurrently(WorkloadExecution::stop);

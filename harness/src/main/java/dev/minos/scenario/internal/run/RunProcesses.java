@@ -74,7 +74,7 @@ final class RunProcesses implements AutoCloseable {
 
     /** The node's events since the cluster started, with their positions in this run's part of its log. */
     List<ProcessEvent> events(String node) {
-        return supervisor.events(node).stream()
+        return supervisor.logs().events(node).stream()
                 .map(event -> new ProcessEvent(
                         event.kind(), event.nanos(), event.logBytes() - logStart(node), event.number(), event.fault()))
                 .toList();
@@ -85,8 +85,9 @@ final class RunProcesses implements AutoCloseable {
         long origin = System.nanoTime() - run.clock().getAsLong();
         try (SampleFile file = SampleFile.create(run.directory().path().resolve(FILE))) {
             for (String node : system.nodes()) {
-                List<ProcessEvent> own = supervisor.takeEvents(node);
-                Map<ProcessEvent, ExitRule.Judgement> exits = ExitRule.ofExits(supervisor.events(node));
+                List<ProcessEvent> own = supervisor.logs().takeEvents(node);
+                Map<ProcessEvent, ExitRule.Judgement> exits =
+                        ExitRule.ofExits(supervisor.logs().events(node));
                 for (ProcessEvent event : own) {
                     ExitRule.Judgement exit = exits.get(event);
                     file.write(json(node, event, origin, exit));

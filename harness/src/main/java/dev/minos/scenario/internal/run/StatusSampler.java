@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.fault.internal.life.ProcessLogs;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.file.SampleFile;
@@ -72,9 +72,9 @@ final class StatusSampler implements AutoCloseable {
         return Map.copyOf(latest);
     }
 
-    /** Gives every status from now on to the monitor and the supervisor. */
-    void reportTo(EventMonitor monitor, Supervisor supervisor) {
-        onReady = supervisor::wasReady;
+    /** Gives every status from now on to the monitor and the records of the processes. */
+    void reportTo(EventMonitor monitor, ProcessLogs logs) {
+        onReady = logs::wasReady;
         events = monitor;
         expectChange();
     }

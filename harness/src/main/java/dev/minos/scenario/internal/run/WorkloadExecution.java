@@ -83,9 +83,9 @@ final class WorkloadExecution implements AutoCloseable {
             outages.completed(operation, node, reply);
             if (reply.outcome() == Outcome.OK) {
                 long requestedNanos = System.nanoTime() - tookNanos;
-                supervisor.served(node, requestedNanos);
+                supervisor.logs().served(node, requestedNanos);
                 if (writes.isWrite(operation)) {
-                    supervisor.wrote(node, requestedNanos);
+                    supervisor.logs().wrote(node, requestedNanos);
                 }
             }
         });
@@ -141,7 +141,7 @@ final class WorkloadExecution implements AutoCloseable {
                 new OtherReads(otherReads, run.clock()));
         faults.onEntry(entry -> context().disturb());
         if (scenario.generated()) {
-            context.runAsEpisode(supervisor::isDown);
+            context.runAsEpisode(supervisor.logs()::isDown);
         }
         writers = new WriteModeClients(run, context);
         SplittableRandom random = new SplittableRandom(run.setup().seed());

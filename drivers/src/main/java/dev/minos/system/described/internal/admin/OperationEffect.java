@@ -9,7 +9,9 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Scope;
 import dev.minos.fault.Target.Role;
+import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.life.RecoveryDeadline;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.launch.Statuses;
 import java.io.IOException;
@@ -19,20 +21,26 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an operation at one node after the other. Other faults may interrupt it, and a failed attempt seldom shows whether
  * it has reached the store. So it is repeated, and counts as injected only once the store has confirmed it.
+ *
+ * <p>An episode's budget ends the attempts, and the wait for a response. It does not cut short a command, which could leave
+ * its work half done, or a request with an undo, which could take effect after that undo.
  */
 public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
     private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
-    /** The time for one more attempt on a cluster that has missed its deadline. */
+    /** The time for one more attempt on a cluster that has missed its deadline, or after the budget has ended. */
     private static final Duration LAST_ATTEMPT = Duration.ofSeconds(3);
 
     private final Operation operation;
@@ -44,6 +52,7 @@ public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
     private final SortedMap<String, String> facts = new TreeMap<>();
     private RecoveryDeadline recovery = new RecoveryDeadline();
     private @Nullable IOException undoFailure;
+    private long inBudgetNanos = System.nanoTime();
 
     /** Whether the undo has had its whole time with no other fault in its way. Each later healing tries it once. */
     private boolean hasHadItsTime;
@@ -148,9 +157,34 @@ public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
                 recovery.isMissed() ? Collections.min(List.of(LAST_ATTEMPT, operation.timeout())) : operation.timeout();
         if (step.command() != null) {
             site.commands().run(step.command(), values, timeout);
-        } else if (step.request() != null) {
-            step.request().send(site.nodes(), node, step.toLeader() ? leader : node, values, timeout);
+            return;
         }
+        FutureTask<Boolean> request = new FutureTask<>(() -> {
+            Objects.requireNonNull(step.request())
+                    .send(site.nodes(), node, step.toLeader() ? leader : node, values, timeout);
+            return true;
+        });
+        Threads.start("minos-operation", request);
+        // The step may consist of two requests, each with the whole timeout.
+        boolean ignored = Waiting.until(
+                () -> request.isDone() || (isOutOfTime() && operation.undo() == null),
+                timeout.multipliedBy(2).plus(LAST_ATTEMPT));
+        if (request.cancel(true)) {
+            throw new IOException("there was no response");
+        }
+        try {
+            request.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private boolean isOutOfTime() {
+        inBudgetNanos = recovery.isOverBudget() ? inBudgetNanos : System.nanoTime();
+        return System.nanoTime() - inBudgetNanos > LAST_ATTEMPT.toNanos();
     }
 
     /** Returns how it succeeded. */
@@ -164,6 +198,12 @@ public final class OperationEffect implements Effect, RecoveryDeadline.Shared {
                         + (first == null ? "" : " at attempt " + number + " (at first " + first + ")");
             } catch (IOException e) {
                 first = first == null ? e.getMessage() : first;
+                if (isOutOfTime()) {
+                    throw new IOException(
+                            what + " was not confirmed in the episode's time, and may have taken effect: "
+                                    + e.getMessage(),
+                            e);
+                }
                 if (System.nanoTime() - deadline > 0
                         || site.nodes().hasCrashed()
                         || Thread.currentThread().isInterrupted()) {

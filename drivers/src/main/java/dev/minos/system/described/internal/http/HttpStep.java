@@ -35,6 +35,9 @@ public record HttpStep(RequestTemplate request, String port, HttpApi api) {
         if (request.before() != null) {
             all.put(RequestReader.BEFORE, value(nodes, node, request.before(), all, timeout));
         }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new IOException("interrupted");
+        }
         value(nodes, receiver, request.withoutBefore(), all, timeout);
     }
 
