@@ -26,7 +26,6 @@ import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
 import dev.minos.scenario.internal.run.RunPart;
-import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
@@ -330,7 +329,7 @@ public final class ScenarioRun {
                         observed.endNanos());
     }
 
-    private RunVerdict ofHistory(Observed observed) throws IOException {
+    private RunVerdict ofHistory(Observed observed) {
         Workload workload = facts.scenario().workload();
         List<ModeResult> modes = Judge.all(observed.history(), facts.scenario(), engine);
         Traffic traffic = TrafficCount.of(
@@ -346,12 +345,7 @@ public final class ScenarioRun {
                 .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark))
                 .and(Observations.of(List.of(), detour));
         RunRecord recorded = withPromises(observed, modes, recorded(observed, traffic, seen.and(limits(modes, seen))));
-        RunVerdict verdict = Verdicts.of(modes, recorded);
-        if (verdict.conclusion() != Conclusion.VIOLATED || verdict.cause() == Cause.VIOLATION_NOT_SHOWN) {
-            return verdict;
-        }
-        String crashes = CrashRecord.read(facts.directory().path()).sentences();
-        return Verdicts.of(modes, recorded.with(new Observations(List.of(), List.of(), List.of(), false, crashes)));
+        return Verdicts.of(modes, recorded);
     }
 
     private RunRecord withPromises(Observed observed, List<ModeResult> modes, RunRecord recorded) {

@@ -71,6 +71,6 @@ public interface WorkloadRun {
      * @param what a clause such as "no node serves a read"
      */
     default String notRecovered(String what) {
-        return "after all faults were healed, " + what;
+        return "with no fault active, " + what;
     }
 }

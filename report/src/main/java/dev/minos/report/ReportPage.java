@@ -14,6 +14,7 @@ import dev.minos.report.internal.overview.ScenarioIndex;
 import dev.minos.report.internal.overview.Summary;
 import dev.minos.report.internal.overview.TopCounterexample;
 import dev.minos.report.internal.section.ModeFigures;
+import dev.minos.report.internal.section.NodesSection;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.RunSection;
 import dev.minos.scenario.internal.result.Availability;
@@ -53,6 +54,7 @@ public final class ReportPage {
     private final TopCounterexample top = new TopCounterexample();
     private final StringBuilder data = new StringBuilder("{");
     private boolean hasMessages;
+    private Markup nodes = Markup.NONE;
 
     private ReportPage(Path directory, Run.Source source) {
         this.directory = directory;
@@ -73,13 +75,15 @@ public final class ReportPage {
         return write(runOrSuiteDirectory, Run.Source.RECHECK);
     }
 
-    /** The simplest anomaly of each mode that made this run fail, for the page of a search. Not API. */
+    /** The simplest anomaly of each mode that made this run fail, and its nodes, for the page of a search. Not API. */
     public static List<Markup> counterexamples(Path runDirectory) throws IOException {
         Run run = Run.read(runDirectory.toRealPath(), Run.Source.STORED);
-        return run.verdicts().stream()
+        Stream<Markup> figures = run.verdicts().stream()
                 .filter(mode -> !Violation.of(mode).isEmpty())
                 .filter(mode -> !WhySection.status(run, mode).isTolerated())
-                .map(new WhySection(run)::simplest)
+                .map(new WhySection(run)::simplest);
+        return Stream.concat(figures, Stream.of(NodesSection.of(run)))
+                .filter(part -> !part.html().isEmpty())
                 .toList();
     }
 
@@ -123,7 +127,7 @@ public final class ReportPage {
                 Formats.visible(name, 80),
                 meta(first),
                 Markup.when(isSuite, index.navigation(top)),
-                summary.markup(RecordedRun.skippedIn(directory).size()),
+                summary.markup(RecordedRun.skippedIn(directory).size(), nodes),
                 Markup.when(isSuite, Markup.of("{}{}", top.markup(), index.matrix())),
                 skipped(),
                 sections);
@@ -143,6 +147,8 @@ public final class ReportPage {
         rows.add(section.overview());
         if (runs > 1) {
             top.offer(run);
+        } else {
+            nodes = NodesSection.of(run);
         }
         Markup messages = MessagesSection.of(run, directory, MESSAGES_BYTES / runs);
         hasMessages |= !messages.html().isEmpty();

@@ -492,7 +492,7 @@
       },
       [[data.start, data.end], [null, null]],
     );
-    for (const [name, colour] of [["leader", "--accent"], ["follower, other or unknown role", "--line"], ["candidate", "--unsure"], ["no response", "--quiet"]]) {
+    for (const [name, colour] of [["leader", "--accent"], ["follower, other or unknown role", "--line"], ["candidate", "--unsure"], ["not ready", "--bad"], ["no response", "--quiet"]]) {
       const mark = element("i", name === "no response" ? { class: "dashed" } : {});
       mark.style.color = `var(${colour})`;
       parts.legend.append(element("li", {}, mark, name));
@@ -503,7 +503,7 @@
     const x = u.valToPos(from, "x", true);
     const w = Math.max(1, u.valToPos(to, "x", true) - x);
     const inset = 3 * devicePixelRatio;
-    const colour = Object.hasOwn(ROLE, role) ? ROLE[role] : ROLE.follower;
+    const colour = role.endsWith("(not ready)") ? "--bad" : Object.hasOwn(ROLE, role) ? ROLE[role] : ROLE.follower;
     if (colour) {
       u.ctx.fillStyle = style(colour);
       u.ctx.fillRect(x, top + inset, w, each - 2 * inset);
@@ -517,7 +517,7 @@
       u.ctx.stroke();
       u.ctx.setLineDash([]);
     }
-    const text = role === "leader" && term > 0 ? "term " + term : "";
+    const text = (role === "leader" || colour === "--bad") && term > 0 ? "term " + term : "";
     const shown = Math.max(x, u.bbox.left);
     if (text && u.ctx.measureText(text).width + 8 * devicePixelRatio < x + w - shown) {
       u.ctx.fillStyle = style("--paper");
@@ -632,12 +632,21 @@
   const pictures = new ResizeObserver(entries => {
     for (const { target } of entries.filter(entry => entry.contentRect.width > 0)) {
       const frame = target.getBoundingClientRect();
+      const names = target.querySelector(".names").getBoundingClientRect();
       const culprit = target.querySelector(".culprit").getBoundingClientRect();
-      target.scrollLeft += Math.max(0, Math.min(culprit.right - frame.right + 8, culprit.left - frame.left - 8));
+      target.scrollLeft += Math.max(0, Math.min(culprit.right - frame.right + 8, culprit.left - names.right - 2));
       pictures.unobserve(target);
     }
   });
   document.querySelectorAll(".picture .op.culprit").forEach(culprit => pictures.observe(culprit.closest(".picture")));
+
+  // The names of processes and nodes stay in view while a picture scrolls.
+  document.querySelectorAll(".picture > .violation").forEach(svg => {
+    svg.parentElement.addEventListener("scroll", ({ target }) => {
+      const x = (target.scrollLeft * svg.viewBox.baseVal.width) / svg.getBoundingClientRect().width;
+      svg.querySelector(".names").setAttribute("transform", `translate(${x || 0})`);
+    });
+  });
 
   document.querySelectorAll(".why-figure").forEach(figure => {
     const run = figure.closest("[data-run]")?.dataset.run ?? figure.closest("article.run")?.id;

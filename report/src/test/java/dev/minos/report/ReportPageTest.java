@@ -39,6 +39,19 @@ class ReportPageTest {
     }
 
     @Test
+    void theLogOfAStuckNodeIsQuotedAsText() throws IOException {
+        Path run = Fixtures.ok(directory);
+        Files.writeString(Files.createDirectories(run.resolve("nodes/n2")).resolve("node.log"), Fixtures.HOSTILE);
+        assertFalse(page(run).contains("Nodes at the end"));
+        Files.writeString(
+                run.resolve("verdict.json"),
+                "{\"outcome\":\"violated\",\"observations\":{\"storeFailures\":[\"the cluster did not recover\"]}}");
+        String page = page(run);
+        assertTrue(page.contains("<td data-label=\"log\"><p><code>&lt;img src=x"));
+        assertFalse(page.contains("<img src=x"));
+    }
+
+    @Test
     void aRunAsExpectedSaysSoFirst() throws IOException {
         String page = page(Fixtures.ok(directory));
         assertTrue(page.contains("<title>As expected: healthy – Minos</title>"));

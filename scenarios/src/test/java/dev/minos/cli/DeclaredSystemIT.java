@@ -89,7 +89,7 @@ final class DeclaredSystemIT {
                     "a write", () -> client.execute(new Request.Write("k", "1")).outcome() == Outcome.OK);
             try (Injection cut = injector.inject(Fault.parse("isolate n2"))) {
                 assertTrue(cut.isInstalled(), String.valueOf(cut.entry()));
-                assertEquals("HTTP 503", client.execute(read).error());
+                assertEquals("HTTP 503: no primary", client.execute(read).error());
                 Await.until("the status", () -> system.isUp("n2"));
             }
             Await.until("a read", () -> "1".equals(client.execute(read).value()));

@@ -200,7 +200,7 @@ final class DescribedClientTest {
     void aRuleThatNamesTheStatusOfARedirectDecides() {
         location = "/there";
         answer = "it is in the log";
-        assertEquals(Reply.info("HTTP 307", "n1"), client.execute(new Request.Read("k", "default")));
+        assertEquals(Reply.info("HTTP 307: it is in the log", "n1"), client.execute(new Request.Read("k", "default")));
         assertEquals(List.of("GET /plain/k "), asked);
     }
 

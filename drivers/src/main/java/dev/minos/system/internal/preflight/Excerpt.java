@@ -3,13 +3,18 @@ package dev.minos.system.internal.preflight;
 /** Makes text that came from a store safe to print on one line. */
 public final class Excerpt {
     private static final int MAX_CHARACTERS = 600;
+    private static final int MAX_RECORDED = 200;
 
     private Excerpt() {}
 
     /** The start of the text, with control characters escaped. */
     public static String of(String text) {
+        return of(text, MAX_CHARACTERS);
+    }
+
+    private static String of(String text, int limit) {
         StringBuilder line = new StringBuilder();
-        text.codePoints().limit(MAX_CHARACTERS).forEach(c -> {
+        text.codePoints().limit(limit).forEach(c -> {
             if (c == '\n') {
                 line.append("\\n");
             } else if (Character.isISOControl(c)) {
@@ -19,7 +24,12 @@ public final class Excerpt {
             }
         });
         int length = text.codePointCount(0, text.length());
-        return length > MAX_CHARACTERS ? line + "... (" + length + " characters)" : line.toString();
+        return length > limit ? line + "... (" + length + " characters)" : line.toString();
+    }
+
+    /** An HTTP error as a run records it, which may happen for every operation. */
+    public static String ofError(int status, String body) {
+        return "HTTP " + status + (body.isBlank() ? "" : ": " + of(body.strip(), MAX_RECORDED));
     }
 
     /** A body, after its status code if the protocol has one. */

@@ -7,6 +7,7 @@ import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.status.LogTemplates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

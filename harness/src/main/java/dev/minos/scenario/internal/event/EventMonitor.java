@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.status.LogTemplates;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;

@@ -13,7 +13,9 @@ import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.AnomalyKind;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
@@ -59,6 +61,17 @@ public record FailureKind(
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
 
+    /** Only the key counts, because two occurrences of one failure may be described differently. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FailureKind kind && key.equals(kind.key);
+    }
+
+    @Override
+    public int hashCode() {
+        return key.hashCode();
+    }
+
     /** Whether clients saw it: an anomaly, or lost writes. */
     public boolean isWrongData() {
         return mode != null || category == Category.LOST_WRITES;
@@ -72,7 +85,7 @@ public record FailureKind(
     public boolean covers(ModeResult result, Anomaly anomaly) {
         return equals(LOST_WRITES)
                 ? result.expectation().isStrict()
-                : family(result, anomaly.name()).key.equals(key);
+                : family(result, anomaly.name(), RunRecord.NONE).key.equals(key);
     }
 
     /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
@@ -133,16 +146,17 @@ public record FailureKind(
                 .sorted(Comparator.comparing(mode -> ReadMode.named(declared, mode.mode())
                         .map(read -> STRONGEST_FIRST.indexOf(read.role()))
                         .orElse(STRONGEST_FIRST.size())))
-                .flatMap(FailureKind::families)
+                .flatMap(mode -> families(mode, verdict.recorded()))
                 .toList();
     }
 
     /** The family with the most anomalies comes first, since it gives a finding its title. */
-    private static Stream<FailureKind> families(ModeResult mode) {
+    private static Stream<FailureKind> families(ModeResult mode, RunRecord recorded) {
         Stream<String> names = mode.anomalies().isEmpty()
                 ? Stream.of("nonlinearizable")
                 : mode.anomalies().stream().map(Anomaly::name);
-        List<FailureKind> kinds = names.map(name -> family(mode, name)).toList();
+        List<FailureKind> kinds =
+                names.map(name -> family(mode, name, recorded)).toList();
         return kinds.stream()
                 .distinct()
                 .sorted(Comparator.comparing((FailureKind kind) -> -Collections.frequency(kinds, kind))
@@ -150,7 +164,7 @@ public record FailureKind(
     }
 
     /** Which pattern a counterexample has depends on the operations around the bug, so related patterns are merged. */
-    private static FailureKind family(ModeResult result, String anomaly) {
+    private static FailureKind family(ModeResult result, String anomaly, RunRecord recorded) {
         String mode = result.mode();
         if (result.violatesBound() && !result.expectation().isStrict()) {
             return new FailureKind(
@@ -169,7 +183,7 @@ public record FailureKind(
         }
         if (result.subject().linearizability()) {
             return new FailureKind(
-                    Category.ANOMALY, mode + "/order", "linearizability violation in " + mode + " reads", mode);
+                    Category.ANOMALY, mode + "/order", Verdicts.title(result, mode + " reads", recorded), mode);
         }
         return new FailureKind(
                 Category.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);

@@ -239,7 +239,7 @@ public record FinalChecks(
                         Checks.FINAL_READS,
                         Clause.Kind.NO_RECOVERY.saying("the cluster did not recover within "
                                 + context.settleWithin().toSeconds() + " s"
-                                + (context.system().isExternal() ? ": " : " after all faults were healed: ")
+                                + (context.system().isExternal() ? ": " : ", with no fault active: ")
                                 + context.system().states()));
             }
             Thread.sleep(50);

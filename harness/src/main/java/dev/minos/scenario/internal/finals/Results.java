@@ -61,7 +61,7 @@ record Results(List<Result> all, LostWrites lost) {
     }
 
     static Clause notRecovered(String what) {
-        return Clause.Kind.NO_RECOVERY.saying("after all faults were healed, " + what);
+        return Clause.Kind.NO_RECOVERY.saying("with no fault active, " + what);
     }
 
     Results and(Results more) {

@@ -4,6 +4,7 @@ import dev.minos.checker.Anomaly;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.fault.Durations;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
@@ -209,7 +210,18 @@ public final class Verdicts {
                 loss + (other.conclusion() == Conclusion.EXPECTED ? "" : " " + other.sentence()) + " " + counts);
     }
 
-    private static String violated(ModeResult mode) {
+    /**
+     * The title for a mode that is not linearizable. A run that stops at its first violation has no final reads to prove a
+     * loss, so keys that read as absent in a run with a restart are called missing.
+     */
+    public static String title(ModeResult mode, String reads, RunRecord recorded) {
+        boolean isMissing = mode.anomalies().stream().anyMatch(one -> one.name().equals("missed-write"))
+                && recorded.windows().stream()
+                        .anyMatch(window -> Impact.of(window.fault()).mayRestartNodes());
+        return (isMissing ? "acknowledged writes are missing from " : "linearizability violation in ") + reads;
+    }
+
+    private String violated(ModeResult mode) {
         Anomaly first = mode.anomalies().get(0);
         ModeResult.Subject subject = mode.subject();
         if (mode.claims().stream().anyMatch(Checks::hasFailed)) {
@@ -217,7 +229,7 @@ public final class Verdicts {
                     + first.description();
         }
         if (mode.expectation() == Expectation.LINEARIZABLE) {
-            return "linearizability violation in " + subject.title() + ": "
+            return title(mode, subject.title(), recorded) + ": "
                     + first.description().replaceFirst("^The ", "the ");
         }
         StalenessBound bound = mode.bound();

@@ -6,6 +6,8 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.status.NodeTrack;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The anomalies of a run, for the terminal and for a failed JUnit test. */
+/** The anomalies of a run and the state of its nodes, for the terminal and for a failed JUnit test. */
 public final class ViolationText {
     /** A longer history is not read again only to draw a few of its operations. */
     private static final long MAX_HISTORY_BYTES = 100 << 20;
@@ -40,6 +42,34 @@ public final class ViolationText {
                 of(mode, directory).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
                 separate(lines);
             }
+        }
+        List<String> nodes = ofNodes(directory);
+        if (!nodes.isEmpty()) {
+            separate(lines);
+            nodes.forEach(line -> lines.add("  " + line));
+            separate(lines);
+        }
+        return lines;
+    }
+
+    /** The rows of the nodes and the disk faults of a run that the store failed, without indentation. */
+    public static List<String> ofNodes(Path directory) {
+        List<String> lines = new ArrayList<>();
+        try {
+            RunVerdict verdict = new RecordedRun(directory).stored();
+            if (NodeRow.areDue(verdict)) {
+                lines.add("nodes at the end, each with its most frequent error and the log lines that only it has:");
+                NodeRow.of(directory, history(directory)).forEach(row -> lines.addAll(row.lines()));
+            }
+            List<String> faults = verdict.isStoreFailure()
+                    ? DiskFaults.sentences(FaultWindow.read(new RunDirectory(directory).faults(), Long.MAX_VALUE))
+                    : List.of();
+            if (!faults.isEmpty()) {
+                lines.add("crash points and disk faults:");
+                faults.forEach(text -> lines.add("  - " + AnomalyText.plain(text)));
+            }
+        } catch (IOException unreadable) {
+            lines.add(AnomalyText.plain("the files of the run cannot be read: " + Reason.of(unreadable)));
         }
         return lines;
     }

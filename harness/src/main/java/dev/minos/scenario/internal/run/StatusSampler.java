@@ -137,7 +137,8 @@ final class StatusSampler implements AutoCloseable {
                     .put("term", status.term())
                     .put("leader", status.leader())
                     .put("commit", status.commit())
-                    .put("applied", status.applied());
+                    .put("applied", status.applied())
+                    .put("ready", status.ready());
         } catch (IOException e) {
             latest.remove(node);
             changedNanos = System.nanoTime();

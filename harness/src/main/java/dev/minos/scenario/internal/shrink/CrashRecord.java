@@ -4,9 +4,9 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunFiles;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param faults those that took effect
  */
 public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
-    private static final int MOST_TOLD = 10;
+
     private static final long AFTERMATH_NANOS = 700_000_000;
 
     /**
@@ -87,42 +86,8 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
                 .toList();
     }
 
-    /** For the verdict of a failed run: the last crash points and power failure, their losses, and the disk needed. */
-    public String sentences() {
-        List<String> points = faults.stream()
-                .filter(fault -> fault.evidence().containsKey(FileStep.EVIDENCE))
-                .map(fault -> "Crash point: " + text(fault) + ". ")
-                .toList();
-        String power = faults.stream()
-                .filter(fault -> is(FaultKind.UNSYNC_DROP, fault) || is(FaultKind.TORN_WRITE, fault))
-                .reduce((earlier, later) -> later)
-                .filter(fault -> !fault.evidence().containsKey(FileStep.EVIDENCE))
-                .map(fault -> "Last power failure: " + fault.fault() + damage(fault) + ". ")
-                .orElse("");
-        String harshness = faults.stream()
-                .map(fault -> fault.evidence().getOrDefault(DiskSteps.HARSHNESS, ""))
-                .filter(text -> !text.isEmpty())
-                .distinct()
-                .collect(Collectors.joining(", or "));
-        return String.join("", points.subList(Math.max(0, points.size() - MOST_TOLD), points.size()))
-                + power
-                + (!harshness.isEmpty() ? "The failure may need " + harshness + "." : "");
-    }
-
     /** The line of a fault and, if it struck at a step, the moment and what the disks did. */
     static String text(FaultWindow fault) {
-        String step = fault.evidence().get(FileStep.EVIDENCE);
-        if (step == null) {
-            return fault.fault();
-        }
-        return fault.fault() + " " + FileStep.parse(step).moment() + (is(FaultKind.KILL, fault) ? "" : damage(fault));
-    }
-
-    private static String damage(FaultWindow fault) {
-        return fault.nodes().stream()
-                .filter(fault.evidence()::containsKey)
-                .map(node ->
-                        node + ": " + fault.evidence().getOrDefault(node, "").split("; then ", 2)[0])
-                .collect(Collectors.joining("; ", " (", ")"));
+        return fault.fault() + (fault.evidence().containsKey(FileStep.EVIDENCE) ? DiskFaults.details(fault) : "");
     }
 }

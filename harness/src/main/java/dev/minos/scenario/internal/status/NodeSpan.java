@@ -9,7 +9,8 @@ public record NodeSpan(
         long toNanos,
         String role,
         long term,
-        @Nullable String leader) {
+        @Nullable String leader,
+        boolean ready) {
     public static final String DOWN = "down";
     /** The role between two samples that disagree, of which either may hold. */
     public static final String CHANGING = "changing";

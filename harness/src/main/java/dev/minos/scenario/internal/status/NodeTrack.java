@@ -47,11 +47,15 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                 long until = Math.min(now.fromNanos(), open.toNanos() + SILENCE_NANOS);
                 boolean agree = open.role().equals(now.role()) && open.term() == now.term();
                 long sure = agree ? until : open.toNanos();
-                open = new NodeSpan(node, open.fromNanos(), sure, open.role(), open.term(), open.leader());
-                if (!agree || !Objects.equals(open.leader(), now.leader()) || until < now.fromNanos()) {
+                open = new NodeSpan(
+                        node, open.fromNanos(), sure, open.role(), open.term(), open.leader(), open.ready());
+                if (!agree
+                        || !Objects.equals(open.leader(), now.leader())
+                        || open.ready() != now.ready()
+                        || until < now.fromNanos()) {
                     spans.add(open);
                     if (!agree) {
-                        spans.add(new NodeSpan(node, sure, now.fromNanos(), NodeSpan.CHANGING, -1, null));
+                        spans.add(new NodeSpan(node, sure, now.fromNanos(), NodeSpan.CHANGING, -1, null, true));
                     }
                     open = now;
                 }
@@ -75,7 +79,8 @@ public record NodeTrack(String node, List<NodeSpan> spans, List<Commit> commits)
                 time,
                 down ? NodeSpan.DOWN : sample.path("role").asText("unknown"),
                 sample.path("term").asLong(-1),
-                sample.path("leader").textValue());
+                sample.path("leader").textValue(),
+                sample.path("ready").asBoolean(true));
     }
 
     /**

@@ -24,13 +24,17 @@ public final class LeaderOnlyReads {
     /** A read also fails if the node does not respond, or crashes on it. That is no rejection. */
     private static final Pattern BROKEN = Pattern.compile("(?i)time(d )?out|connect|reset|closed|crash|SQLSTATE 08");
 
+    /** The body of an HTTP response is recorded for the reader, and decides nothing. */
+    private static final Pattern BODY = Pattern.compile("(?s)^((?:not sent: )*HTTP \\d+): .*");
+
     private LeaderOnlyReads() {}
 
     /** An error as {@link #rejections} lists it. */
     public static String kindOf(@Nullable String error) {
-        Matcher code = CODE.matcher(String.valueOf(error));
+        String text = BODY.matcher(String.valueOf(error)).replaceFirst("$1");
+        Matcher code = CODE.matcher(text);
         // Words with digits are keys, nodes and addresses, which change.
-        return code.find() ? code.group() : String.valueOf(error).replaceAll("\\S*\\d\\S*", "#");
+        return code.find() ? code.group() : text.replaceAll("\\S*\\d\\S*", "#");
     }
 
     /**

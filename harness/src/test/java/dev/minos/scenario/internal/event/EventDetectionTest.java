@@ -12,6 +12,7 @@ import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.status.LogTemplates;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;

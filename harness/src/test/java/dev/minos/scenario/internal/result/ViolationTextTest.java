@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.failure.FailureKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,59 @@ class ViolationTextTest {
         assertEquals(
                 "#4: Around that time, n2 was a follower in term 7, then the leader in term 8.",
                 lines.get(lines.size() - 2));
+    }
+
+    @Test
+    void aStuckNodeHasItsStatusItsLastingErrorAndItsOwnLogLines(@TempDir Path run) throws IOException {
+        Files.writeString(run.resolve("run.json"), "{\"nodes\":[\"n1\",\"n2\"]}");
+        Files.writeString(
+                run.resolve("verdict.json"),
+                "{\"outcome\":\"violated\",\"observations\":{\"storeFailures\":[\"the cluster did not recover\"]}}");
+        Files.writeString(run.resolve("status.jsonl"), """
+                {"time":0,"node":"n1","error":"refused"}
+                {"time":1000000000,"node":"n1","role":"leader","term":13,"leader":"n1"}
+                {"time":2000000000,"node":"n2","role":"follower","term":13,"ready":false}
+                {"time":3000000000,"node":"n2","role":"follower","term":14,"ready":false}
+                """);
+        StringBuilder history = new StringBuilder();
+        for (int i = 0; i < 8; i++) {
+            String start = "{\"time\":" + i * 1_000_000_000L
+                    + ",\"process\":0,\"f\":\"write\",\"value\":1,\"node\":\"n2\",\"type\":";
+            String end = i == 4 ? "\"ok\"" : "\"fail\",\"error\":\"" + (i < 4 ? "refused" : "no slot " + i) + "\"";
+            history.append(start + "\"invoke\"}\n" + start + end + "}\n");
+        }
+        Files.writeString(run.resolve("history.jsonl"), history);
+        Files.writeString(Files.createDirectories(run.resolve("nodes/n1")).resolve("node.log"), "started n1\n");
+        Files.writeString(
+                Files.createDirectories(run.resolve("nodes/n2")).resolve("node.log"),
+                "started n2\nerror 1\007\nerror 2\007\n" + "x".repeat(5000));
+        List<String> lines = ViolationText.lines(List.of(), run);
+        assertEquals(
+                List.of(
+                        "n1  leader, term 13",
+                        "n2  follower, no leader, term 14",
+                        "fails  not ready since 2.0 s; 0 of 3 writes ok since 5.0 s",
+                        "error  3 x no slot 7 (last at 7.0 s)",
+                        "log    2 x error 2?",
+                        "log    " + "x".repeat(300) + "...",
+                        ""),
+                lines.stream().skip(2).map(String::strip).toList());
+    }
+
+    @Test
+    void missingKeysAfterARestartChangeTheTitleButNotTheKind(@TempDir Path run) throws IOException {
+        String verdict = """
+                {"outcome":"violated","windows":[{"fault":"FAULT n1","stallMillis":0}],"modes":{"strong":{"counterexamples":[{"key":"k"}],
+                "verdict":"violated","expectation":"linearizable","anomalies":[{"name":"missed-write","description":"x"}]}}}
+                """;
+        Files.writeString(run.resolve("verdict.json"), verdict.replace("FAULT", "isolate"));
+        FailureKind stale = FailureKind.findings(run).get(0);
+        Files.writeString(run.resolve("verdict.json"), verdict.replace("FAULT", "kill"));
+        FailureKind missing = FailureKind.findings(run).get(0);
+        assertEquals("linearizability violation in strong reads", stale.description());
+        assertEquals("acknowledged writes are missing from strong reads", missing.description());
+        assertEquals("strong/order", missing.key());
+        assertEquals(stale, missing);
     }
 
     private static ModeResult violated(String mode, Expectation expectation) {

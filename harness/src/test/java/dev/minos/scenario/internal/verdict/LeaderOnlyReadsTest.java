@@ -19,6 +19,7 @@ final class LeaderOnlyReadsTest {
     @Test
     void followersThatRejectEveryReadDoSoByDesign() throws IOException {
         assertEquals(Set.of("HTTP 421"), rejections(List.of(), "ok", "HTTP 421", "HTTP 421"));
+        assertEquals(Set.of("HTTP 421"), rejections(List.of(), "ok", "HTTP 421: connect to a", "HTTP 421: no"));
     }
 
     @Test

@@ -128,7 +128,7 @@ final class ViolationPicture {
                 <div class="picture" tabindex="0" role="group" aria-label="Timeline of the operations">
                 <svg class="violation" style="min-width:{}px;max-width:{}px" viewBox="0 0 {} {}" role="group" aria-label="{}">
                 <title>{}</title>
-                {}{}{}{}{}
+                {}{}{}{}{}<g class="names"><path d="M-12 0H{}V{}H-12z"/>{}</g>
                 </svg></div>
                 """,
                 number(0.9 * right),
@@ -141,7 +141,10 @@ final class ViolationPicture {
                 lanes(),
                 axis.markup(top, bottom(), LEFT, right),
                 bars(),
-                strips());
+                strips(),
+                number(LEFT - 2),
+                number(height),
+                names());
     }
 
     private List<Markup> bands() {
@@ -167,24 +170,31 @@ final class ViolationPicture {
 
     private List<Markup> lanes() {
         List<Markup> lanes = new ArrayList<>();
-        laneOf.forEach((process, lane) -> {
+        for (int lane = 0; lane <= laneOf.size(); lane++) {
             double y = top + LANE * lane;
             lanes.add(Markup.of(
-                    "<line class=\"lane\" x1=\"0\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>"
-                            + "<text class=\"lane-label\" x=\"4\" y=\"{}\">process {}"
-                            + "<title>A client gets a new process number after an indeterminate operation.</title></text>",
+                    "<line class=\"lane\" x1=\"0\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>",
                     number(y),
                     number(right),
-                    number(y),
-                    number(y + 33),
-                    process));
-        });
-        lanes.add(Markup.of(
-                "<line class=\"lane\" x1=\"0\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>",
-                number(bottom()),
-                number(right),
-                number(bottom())));
+                    number(y)));
+        }
         return lanes;
+    }
+
+    private List<Markup> names() {
+        List<Markup> names = new ArrayList<>();
+        laneOf.forEach((process, lane) -> names.add(Markup.of(
+                "<text class=\"lane-label\" x=\"4\" y=\"{}\">process {}"
+                        + "<title>A client gets a new process number after an indeterminate operation.</title></text>",
+                number(top + LANE * lane + 33),
+                process)));
+        for (int i = 0; i < tracks.size(); i++) {
+            names.add(Markup.of(
+                    "<text class=\"lane-label\" x=\"4\" y=\"{}\">node {}</text>",
+                    number(bottom() + AXIS + STRIP * i + 13),
+                    Formats.visible(tracks.get(i).node(), 7)));
+        }
+        return names;
     }
 
     private List<Markup> bars() {
@@ -257,10 +267,7 @@ final class ViolationPicture {
         List<Markup> strips = new ArrayList<>();
         double y = bottom() + AXIS;
         for (NodeTrack track : tracks) {
-            strips.add(Markup.of(
-                    "<text class=\"lane-label\" x=\"4\" y=\"{}\">{}</text>",
-                    number(y + 13),
-                    "node " + Formats.visible(track.node(), 7)));
+
             List<NodeSpan> spans = track.spans();
             for (int i = 0; i < spans.size(); i++) {
                 String text = spans.get(i).role().equals(NodeSpan.CHANGING)

@@ -139,7 +139,15 @@ public final class WhySection {
     private Markup mode(ModeResult mode) {
         List<Violation> drawn = drawn(mode);
         List<Markup> figures = new ArrayList<>();
-        drawn.forEach(violation -> figures.add(figure(mode, violation)));
+        List<Markup> repeats = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        drawn.forEach(violation -> (names.add(violation.name()) ? figures : repeats).add(figure(mode, violation)));
+        if (!repeats.isEmpty()) {
+            figures.add(Markup.of(
+                    "<details><summary>{}</summary>{}</details>",
+                    Formats.count(repeats.size(), "similar picture"),
+                    repeats));
+        }
         figures.add(drawn.isEmpty() ? Markup.of("<p>The verdict names no operations.</p>") : others(mode, drawn));
         if (mode.mode().isEmpty()) {
             return Markup.of("{}", figures);

@@ -40,7 +40,7 @@ public final class Summary {
                 runs.stream().map(run -> run.judgement().conclusion()).toList());
     }
 
-    public Markup markup(int skipped) {
+    public Markup markup(int skipped, Markup nodes) {
         Conclusion outcome = outcome();
         Headline headline = losses().isEmpty() ? Headline.of(heading()) : new Headline(lossHeading(), lossDetail());
         return Markup.of(
@@ -50,7 +50,7 @@ public final class Summary {
                 <h1 id="verdict-heading">{}</h1>{}{}{}
                 <ul class="sentences">{}</ul>{}
                 </section>
-                {}{}{}
+                {}{}{}{}
                 """,
                 outcome.text(),
                 Formats.mark(outcome),
@@ -68,6 +68,7 @@ public final class Summary {
                                 runs.get(0).info(), runs.get(0).judgement())
                         : reasons(),
                 warnings(),
+                nodes,
                 new SystemSection(runs).markup(),
                 comparison(),
                 new WriteModeComparison(runs).markup());

@@ -205,7 +205,11 @@ public final class ChartData {
 
     private static List<Object> span(NodeSpan span) {
         List<Object> row = new ArrayList<>(List.of(
-                seconds(span.fromNanos()), seconds(span.toNanos()), Formats.visible(span.role(), 20), span.term()));
+                seconds(span.fromNanos()),
+                seconds(span.toNanos()),
+                Formats.visible(span.role(), 20)
+                        + (span.ready() || span.role().equals("candidate") ? "" : " (not ready)"),
+                span.term()));
         if (span.leader() != null) {
             row.add(Formats.visible(span.leader(), 20));
         }

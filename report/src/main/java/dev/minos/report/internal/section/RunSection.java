@@ -69,13 +69,13 @@ public final class RunSection {
     }
 
     /** A section that can be opened. It starts open if the run has a violation or a warning, or the testbed failed. */
-    public Markup inSuite(Markup messages) {
+    public Markup inSuite(Markup messages) throws IOException {
         Conclusion outcome = run.judgement().conclusion();
         return Markup.of(
                 """
                 <article class="run" id="{}"><details class="scenario"{}>
                 <summary><h2>{}</h2> <span class="badge badge-{}"><span aria-hidden="true">{}</span> {}</span>{}</summary>
-                {}{}<ul class="sentences">{}</ul>{}{}</details></article>
+                {}{}<ul class="sentences">{}</ul>{}{}{}</details></article>
                 """,
                 run.anchor(),
                 outcome == Conclusion.VIOLATED || outcome == Conclusion.FAILED || !warnings.isEmpty() ? " open" : "",
@@ -89,6 +89,7 @@ public final class RunSection {
                         Markup.of("<p>{}</p>", Formats.visible(run.judgement().sentence(), 600))),
                 overview.basis(),
                 VerdictMarkup.sentences(run.info(), run.judgement()),
+                NodesSection.of(run),
                 new ModeComparison(List.of(overview)).markup(),
                 body(messages));
     }

@@ -24,8 +24,8 @@ public final class IgnoredFailures {
     private static final Pattern ABSENT = Pattern.compile(
             "(?i)empty|exhausted|absent|missing|\\b404\\b|not.?(found|exist)|no.?(such.?)?(key|node|value|element)(?!s)");
     private static final Pattern DIFFERENT = Pattern.compile("(?i)mismatch|precondition|(cas|compare).?fail");
-    private static final Pattern FAULT =
-            Pattern.compile("(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum");
+    private static final Pattern FAULT = Pattern.compile(
+            "(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum|^HTTP 5");
     private static final int MAX_OPERATIONS = 100_000;
     private static final Duration LIMIT = Duration.ofSeconds(2);
 

@@ -17,6 +17,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.internal.spi.Promises;
@@ -186,8 +187,8 @@ final class CrashPointsTest {
                 {"time": 20, "id": 2, "phase": "installed", "fault": "kill n1", "nodes": ["n1"]}
                 """);
         assertEquals(
-                "Last power failure: unsync-drop n1 (n1: lost log).",
-                CrashRecord.read(run).sentences().strip());
+                List.of("At 0.0 s, n1 lost power (n1: lost log)."),
+                DiskFaults.sentences(CrashRecord.read(run).faults()));
     }
 
     @Test
@@ -244,8 +245,9 @@ final class CrashPointsTest {
     void aFailureIsToldWithItsStepItsLossAndItsDisk() throws IOException {
         assertEquals(List.of("torn-write at " + APPEND), CrashRecord.read(run).struck());
         assertEquals(
-                "Crash point: torn-write n1 after the fsync of 'log', before a write to 'log' (n1: torn: log)."
-                        + " The failure may need a harsh disk.",
-                CrashRecord.read(run).sentences());
+                List.of(
+                        "At 0.0 s, n1 lost power during a write after the fsync of 'log', before a write to 'log' (n1: torn: log).",
+                        "The failure may need a harsh disk."),
+                DiskFaults.sentences(CrashRecord.read(run).faults()));
     }
 }

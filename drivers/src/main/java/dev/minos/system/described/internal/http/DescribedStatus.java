@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.startup.StartupWatch;
 import dev.minos.system.internal.startup.StatusResponse;
@@ -63,7 +64,7 @@ public final class DescribedStatus {
         Exchange.Response response = new Exchange.Response(answer.status(), answer.body());
         latest.put(node, new StatusResponse(node, shown, response, body.json(), own(body)));
         if (answer.status() != 200) {
-            throw new IOException("HTTP " + answer.status());
+            throw new IOException(Excerpt.ofError(answer.status(), answer.body()));
         }
         return understood(node, body);
     }

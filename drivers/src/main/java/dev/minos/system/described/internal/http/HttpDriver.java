@@ -143,6 +143,7 @@ public record HttpDriver(
                 .distinct()
                 .forEach(rule -> listener.warned(rule.location() + ": The rule " + rule.text()
                         + " says that such a write certainly has no effect. If the store also responds like this after"
-                        + " a timeout, use 'means: unknown'; otherwise a correct store is reported as violating."));
+                        + " a timeout, use 'means: unknown'; otherwise a correct store is reported as violating."
+                        + " If the rule is right, give the reason in its 'because'."));
     }
 }

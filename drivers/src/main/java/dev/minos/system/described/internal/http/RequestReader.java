@@ -26,8 +26,8 @@ public final class RequestReader {
     public static final List<String> REQUEST = List.of("get", "put", "post", "delete", "headers", "body");
     public static final List<String> ASK = List.of("get", "put", "post", "delete", "headers", "body", "answers");
     public static final List<String> STATUS = List.of("port", "where", "id", "leader", "term", "commit", "applied");
-    public static final List<String> RULE =
-            List.of("status", "has", "lacks", "where", "contains", "is", "means", "value", "encoding", "version");
+    public static final List<String> RULE = List.of(
+            "status", "has", "lacks", "where", "contains", "is", "means", "value", "encoding", "version", "because");
 
     static final String BEFORE = "before";
 
@@ -81,6 +81,7 @@ public final class RequestReader {
                 ResponseRule.Meaning.OK,
                 null,
                 Encoding.PLAIN,
+                null,
                 null,
                 yaml.location(method(yaml)));
         return ask(yaml, names, List.of(success), false);
@@ -152,6 +153,7 @@ public final class RequestReader {
                     placeOrNull(rule, "value"),
                     word(rule, "encoding", Encoding.values(), Encoding::text, Encoding.PLAIN),
                     version(rule),
+                    rule.textOrNull("because"),
                     rule.location("means")));
         }
         if (rules.isEmpty()) {

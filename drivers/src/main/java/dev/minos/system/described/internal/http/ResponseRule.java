@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param is the whole body; null for any
  * @param value where the value stands: a place in the JSON; null for the whole body
  * @param version where the version of the key stands: a place in the JSON or {@code header:NAME}; null for nowhere
+ * @param because why the rule is right, which silences the warning about it; null if the file does not say
  * @param location file and line
  */
 public record ResponseRule(
@@ -38,6 +39,7 @@ public record ResponseRule(
         @Nullable String value,
         Encoding encoding,
         @Nullable String version,
+        @Nullable String because,
         String location) {
     /** Starts the error of a response in which the rule that matched finds no value. */
     static final String UNREADABLE = "unreadable response: ";
@@ -114,6 +116,7 @@ public record ResponseRule(
     /** Whether it takes every response of a status to be a definite failure although a timeout may have that status. */
     boolean takesTimeoutsForFailures() {
         return means == Meaning.FAIL
+                && because == null
                 && has.isEmpty()
                 && where.isEmpty()
                 && contains == null
@@ -135,8 +138,8 @@ public record ResponseRule(
                 case OK -> Reply.ok(reads ? value(answer, body) : null, version(answer, body), node);
                 case ABSENT -> absent(request, answer, version(answer, body), node);
                 case MISMATCH -> Reply.mismatch(actual(body), version(answer, body), node);
-                case FAIL -> Reply.fail("HTTP " + answer.status(), node);
-                case UNKNOWN, REDIRECT, COMPACTED -> Reply.info("HTTP " + answer.status(), node);
+                case FAIL -> Reply.fail(Excerpt.ofError(answer.status(), answer.body()), node);
+                case UNKNOWN, REDIRECT, COMPACTED -> Reply.info(Excerpt.ofError(answer.status(), answer.body()), node);
             };
         } catch (IllegalArgumentException e) {
             return unreadable(request, e, node);
@@ -158,7 +161,7 @@ public record ResponseRule(
         // That a key is not there says nothing of what became of a write to it.
         return request instanceof Request.Read || request instanceof Request.Delete
                 ? Reply.ok(null, version, node)
-                : Reply.info("HTTP " + answer.status(), node);
+                : Reply.info(Excerpt.ofError(answer.status(), answer.body()), node);
     }
 
     private Reply.@Nullable Actual actual(Body body) {

@@ -6,6 +6,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
+import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Exchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -148,7 +149,8 @@ final class Transport implements AutoCloseable {
                 String version = rule == null ? null : rule.versionText(answer, body);
                 Exchange.Response response = new Exchange.Response(answer.status(), answer.body(), version);
                 if (rule == null || rule.means() == ResponseRule.Meaning.REDIRECT) {
-                    return new Call(hop, response, null, lost(request, "HTTP " + answer.status()));
+                    return new Call(
+                            hop, response, null, lost(request, Excerpt.ofError(answer.status(), answer.body())));
                 }
                 String node = nameOf(hop.target());
                 Reply reply = rule.reply(request, answer, body, node);

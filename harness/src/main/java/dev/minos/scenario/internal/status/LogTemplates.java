@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.event;
+package dev.minos.scenario.internal.status;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -6,28 +6,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Counts log lines by template: the line with every word that contains a digit masked. Safe for use by many threads. */
-final class LogTemplates {
+public final class LogTemplates {
     private static final int LENGTH = 160;
     private static final int MOST_TEMPLATES = 1000;
     private static final int RARE = 20;
 
     private final Map<String, Integer> counts = new HashMap<>();
 
-    synchronized void add(String line) {
+    public synchronized void add(String line) {
         String template = of(line);
         if (!template.isEmpty() && (counts.size() < MOST_TEMPLATES || counts.containsKey(template))) {
             counts.merge(template, 1, (count, one) -> Math.min(count + one, RARE + 1));
         }
     }
 
-    synchronized SortedMap<String, Integer> rare() {
+    public synchronized SortedMap<String, Integer> rare() {
         SortedMap<String, Integer> rare = new TreeMap<>(counts);
         rare.values().removeIf(count -> count > RARE);
         return rare;
     }
 
     /** Masked words merge with their masked neighbours, so that a time or an address is one {@code #}. */
-    static String of(String line) {
+    public static String of(String line) {
         StringBuilder template = new StringBuilder();
         int maskEnd = -1;
         for (int from = 0; from < line.length() && template.length() <= LENGTH; ) {
@@ -49,7 +49,7 @@ final class LogTemplates {
         return shortened(template.toString().strip(), LENGTH);
     }
 
-    static String shortened(String text, int length) {
+    public static String shortened(String text, int length) {
         return text.length() <= length
                 ? text
                 : text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);

@@ -1,0 +1,69 @@
+package dev.minos.scenario.internal.result;
+
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.support.DiskSteps;
+import dev.minos.fault.internal.support.FileStep;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Describes what the faults of a failed run did to the disks. They need not be the cause of the failure. */
+public final class DiskFaults {
+    private static final int MOST_LISTED = 10;
+    private static final Map<FaultKind, String> EFFECTS = Map.of(
+            FaultKind.KILL, "crashed",
+            FaultKind.UNSYNC_DROP, "lost power",
+            FaultKind.TORN_WRITE, "lost power during a write",
+            FaultKind.DISK_ERROR, "got an I/O error");
+
+    private DiskFaults() {}
+
+    /** A sentence for each of the last crash points, for the last power failure, and for the disk that they assume. */
+    public static List<String> sentences(List<FaultWindow> all) {
+        List<FaultWindow> faults = all.stream()
+                .filter(FaultWindow::tookEffect)
+                .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
+                .toList();
+        FaultWindow power = faults.stream()
+                .filter(fault -> is(FaultKind.UNSYNC_DROP, fault) || is(FaultKind.TORN_WRITE, fault))
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+        List<String> struck = faults.stream()
+                .filter(fault -> fault.equals(power) || fault.evidence().containsKey(FileStep.EVIDENCE))
+                .map(fault -> "At " + NodeRow.time(fault.fromNanos()) + ", " + String.join(", ", fault.nodes()) + " "
+                        + effect(fault.fault()) + details(fault) + ".")
+                .toList();
+        List<String> sentences =
+                new ArrayList<>(struck.subList(Math.max(0, struck.size() - MOST_LISTED), struck.size()));
+        faults.stream()
+                .map(fault -> fault.evidence().getOrDefault(DiskSteps.HARSHNESS, ""))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .forEach(disk -> sentences.add("The failure may need " + disk + "."));
+        return sentences;
+    }
+
+    private static String effect(String line) {
+        String other = "met '" + line + "'";
+        return FaultKind.find(line)
+                .map(kind -> EFFECTS.getOrDefault(kind, other))
+                .orElse(other);
+    }
+
+    /** The step at which the fault struck, if any, and what the disks did, each after a space. */
+    public static String details(FaultWindow fault) {
+        String step = fault.evidence().get(FileStep.EVIDENCE);
+        String damage = fault.nodes().stream()
+                .filter(fault.evidence()::containsKey)
+                .map(node ->
+                        node + ": " + fault.evidence().getOrDefault(node, "").split("; then ", 2)[0])
+                .collect(Collectors.joining("; ", " (", ")"));
+        return (step == null ? "" : " " + FileStep.parse(step).moment()) + (is(FaultKind.KILL, fault) ? "" : damage);
+    }
+
+    private static boolean is(FaultKind kind, FaultWindow fault) {
+        return FaultKind.find(fault.fault()).orElse(null) == kind;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.minos.scenario.internal.result;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.status.LogExcerpts;
+import dev.minos.scenario.internal.status.LogTemplates;
+import dev.minos.system.Reply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The state of one node at the end of a run in which the store stalled, crashed or diverged. All texts are bounded, and
+ * have no control characters.
+ *
+ * @param failing since when its status, its process and each kind of request have been failing
+ * @param errors the most frequent error of those requests, or else of all its requests; empty if there is none
+ */
+public record NodeRow(String node, String status, List<String> failing, List<String> errors, List<String> log) {
+    private static final int QUOTED = 300;
+
+    /** Fewer requests may have met the last fault. */
+    private static final int FEWEST_FAILURES = 3;
+
+    /** Whether the rows may explain the run. They say nothing about other failures, such as an exceeded limit. */
+    public static boolean areDue(RunVerdict verdict) {
+        return verdict.isStoreFailure()
+                && verdict.recorded().observations().storeFailureReasons().stream()
+                        .anyMatch(reason -> reason.kind() != Clause.Kind.OTHER);
+    }
+
+    public static List<NodeRow> of(Path run, History history) throws IOException {
+        RunDirectory files = new RunDirectory(run);
+        Map<String, JsonNode> last = new HashMap<>();
+        Map<String, String> outages = new HashMap<>();
+        RunFiles.lines(files.status(), sample -> {
+            String node = sample.path("node").asText();
+            last.put(node, sample);
+            if (sample.has("error") || !sample.path("ready").asBoolean(true)) {
+                outages.putIfAbsent(
+                        node, "not ready since " + time(sample.path("time").asLong()));
+            } else {
+                outages.remove(node);
+            }
+        });
+        RunFiles.lines(run.resolve("processes.jsonl"), event -> {
+            if (event.path("verdict").asText().equals("crash")) {
+                outages.put(
+                        event.path("node").asText(),
+                        "exited with code " + event.path("code").asInt() + " at "
+                                + time(event.path("time").asLong()));
+            }
+        });
+        List<String> nodes = RunInfo.read(run).nodes();
+        LogExcerpts logs = new LogExcerpts(files.nodes(), nodes);
+        boolean namesLeaders = last.values().stream().anyMatch(sample -> sample.hasNonNull("leader"));
+        List<NodeRow> rows = new ArrayList<>();
+        for (String node : nodes) {
+            JsonNode sample = last.get(node);
+            String status = sample == null ? "not sampled" : status(sample, namesLeaders ? "no leader" : "");
+            Requests requests = Requests.of(history, node);
+            List<String> failing = Stream.concat(Stream.ofNullable(outages.get(node)), requests.failing())
+                    .toList();
+            List<String> log = Stream.concat(
+                            logs.onlyAt(node).stream().map(line -> counted(line.count(), line.text())),
+                            logs.sharedError(node)
+                                    .map(line -> "(other nodes too) " + counted(line.count(), line.text())))
+                    .toList();
+            rows.add(new NodeRow(quoted(node), quoted(status), failing, requests.error(), log));
+        }
+        return rows;
+    }
+
+    private static String status(JsonNode sample, String withoutLeader) {
+        if (sample.has("error")) {
+            return "the status request fails: " + sample.path("error").asText();
+        }
+        String role = sample.path("role").asText("unknown");
+        String leader =
+                sample.hasNonNull("leader") ? "follows " + sample.path("leader").asText() : withoutLeader;
+        return Stream.concat(
+                        Stream.of(role.equals("unknown") ? "running" : role, role.equals("leader") ? "" : leader),
+                        Stream.of("term", "commit", "applied")
+                                .filter(field -> sample.path(field).asLong() > 0)
+                                .map(field -> field + " " + sample.path(field).asLong()))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The rows of a node's requests that failed or are indeterminate: all, and those since each kind's last success. */
+    private record Requests(History history, List<Integer> all, Map<String, List<Integer>> latest) {
+        static Requests of(History history, String node) {
+            Requests found = new Requests(history, new ArrayList<>(), new TreeMap<>());
+            for (int i = 0; i < history.size(); i++) {
+                if (!node.equals(history.node(i))) {
+                    continue;
+                }
+                String mode = history.mode(i);
+                String kind = (mode == null ? "" : mode + " ")
+                        + (history.f(i).equals(Operation.READ) ? "reads" : mode == null ? "writes" : "requests");
+                if (history.outcome(i) == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i))) {
+                    found.latest.remove(kind);
+                } else if (history.error(i) != null) {
+                    found.all.add(i);
+                    found.latest
+                            .computeIfAbsent(kind, none -> new ArrayList<>())
+                            .add(i);
+                }
+            }
+            found.latest.values().removeIf(rows -> rows.size() < FEWEST_FAILURES);
+            return found;
+        }
+
+        Stream<String> failing() {
+            return latest.entrySet().stream()
+                    .map(kind -> "0 of " + kind.getValue().size() + " " + quoted(kind.getKey()) + " ok since "
+                            + time(history.invokedNanos(kind.getValue().get(0))));
+        }
+
+        List<String> error() {
+            Stream<Integer> rows = latest.isEmpty()
+                    ? all.stream()
+                    : latest.values().stream().flatMap(List::stream).sorted();
+            Map<String, List<Integer>> byTemplate =
+                    rows.collect(Collectors.groupingBy(i -> LogTemplates.of(String.valueOf(history.error(i)))));
+            return byTemplate.values().stream().max(Comparator.comparingInt(List::size)).stream()
+                    .map(same -> {
+                        int last = same.get(same.size() - 1);
+                        return (latest.isEmpty() ? "(earlier) " : "")
+                                + counted(same.size(), String.valueOf(history.error(last))) + " (last at "
+                                + time(history.invokedNanos(last)) + ")";
+                    })
+                    .toList();
+        }
+    }
+
+    private static String counted(int count, String text) {
+        return (count > 1 ? count + " x " : "") + quoted(text);
+    }
+
+    private static String quoted(String text) {
+        return LogTemplates.shortened(text, QUOTED).replace('\t', ' ').replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?")
+                + (text.length() > QUOTED ? "..." : "");
+    }
+
+    static String time(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(List.of(node + "  " + status));
+        if (!failing.isEmpty()) {
+            lines.add("    fails  " + String.join("; ", failing));
+        }
+        errors.forEach(text -> lines.add("    error  " + text));
+        log.forEach(text -> lines.add("    log    " + text));
+        return lines;
+    }
+}

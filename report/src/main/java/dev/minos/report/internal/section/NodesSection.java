@@ -1,0 +1,52 @@
+package dev.minos.report.internal.section;
+
+import dev.minos.report.internal.data.Run;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.internal.result.DiskFaults;
+import dev.minos.scenario.internal.result.NodeRow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Shows the nodes of a store that stalled, crashed or diverged, and the disk faults of any run that the store failed. */
+public final class NodesSection {
+    private NodesSection() {}
+
+    public static Markup of(Run run) throws IOException {
+        Path directory = run.directory();
+        if (directory == null || !run.judgement().isStoreFailure()) {
+            return Markup.NONE;
+        }
+        List<NodeRow> rows = NodeRow.areDue(run.judgement()) ? NodeRow.of(directory, run.history()) : List.of();
+        List<Markup> faults = DiskFaults.sentences(run.faults()).stream()
+                .map(text -> Markup.of("<li>{}</li>", Formats.visible(text, 900)))
+                .toList();
+        Markup table = Markup.of("""
+                <section><h2>Nodes at the end of the run</h2><table class="node-rows">
+                <thead><tr><th scope="col">node</th><th scope="col">last status</th><th scope="col">failing</th>
+                <th scope="col">most frequent error</th><th scope="col">log lines that only it has</th></tr></thead>
+                <tbody>{}</tbody></table></section>
+                """, rows.stream().map(NodesSection::row).toList());
+        return Markup.of(
+                "{}{}",
+                Markup.when(!rows.isEmpty(), table),
+                Markup.when(
+                        !faults.isEmpty(),
+                        Markup.of("<section><h2>Crash points and disk faults</h2><ul>{}</ul></section>", faults)));
+    }
+
+    private static Markup row(NodeRow row) {
+        return Markup.of(
+                "<tr><th scope=\"row\">{}</th><td>{}</td><td>{}</td><td data-label=\"error\">{}</td><td data-label=\"log\">{}</td></tr>",
+                row.node(),
+                row.status(),
+                each("<p class=\"failing\">{}</p>", row.failing()),
+                each("<p><code>{}</code></p>", row.errors()),
+                each("<p><code>{}</code></p>", row.log()));
+    }
+
+    private static List<Markup> each(String template, List<String> texts) {
+        return texts.stream().map(text -> Markup.of(template, text)).toList();
+    }
+}
