@@ -28,7 +28,7 @@ def read_search(store: Store, out: Path, work: Path) -> Result:
                 result["episodes"] += 1
                 result["passed"] += entry["episode"]["conclusion"] == "expected"
             elif "finding" in entry:
-                findings[entry["finding"]["key"]] = _finding(entry["finding"], journal.parent.parent, work)
+                findings[entry["finding"]["run"]] = _finding(entry["finding"], journal.parent.parent, work)
     return with_logs(store, result | {"findings": list(findings.values())}, work)
 
 

@@ -94,6 +94,7 @@ final class ArchitectureTest {
             "search.internal",
             "scenario.internal.generate",
             "report.internal.html",
+            "scenario.internal.output.JUnitXml",
             // "Did you mean"
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.

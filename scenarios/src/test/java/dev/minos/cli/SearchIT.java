@@ -86,11 +86,11 @@ final class SearchIT {
 
         minos(1, failing, "resumes  after 1 episodes", "again    linearizability violation");
         Path home = first.resolve("search-map.py");
-        assertEquals(List.of("episode", "journals", "report.html"), names(home));
+        assertEquals(List.of("episode", "journals", "junit.xml", "report.html"), names(home));
 
         Path second = directory.resolve("second");
         minos(2, search + "--nodes 1 --time 200ms --shard 2/2 --out " + second, "Too little was tested");
-        assertEquals(List.of("journals", "report.html"), names(second.resolve("search-map.py")));
+        assertEquals(List.of("journals", "junit.xml", "report.html"), names(second.resolve("search-map.py")));
 
         minos(2, "report --exit-code " + second, "Too little was tested");
         minos(1, "report --exit-code " + second + " " + first, "1 finding in 2 episodes", "Shard 2/2 in " + second);
@@ -125,7 +125,7 @@ final class SearchIT {
         String shared = search + "--faults pause --out " + directory.resolve("runs");
         minos(1, shared + " --nodes 2 --stop-at-violation --replays 0", "Finding 1");
 
-        minos(2, shared + " --nodes 1 --time 200ms", "not seen again: linearizability violation");
+        minos(2, shared + " --nodes 1 --time 200ms", "Not retried: linearizability violation");
     }
 
     @Test
@@ -135,7 +135,7 @@ final class SearchIT {
         minos(0, search + "--nodes 1 --faults pause --jobs 2 --time 15s --out " + out, "Nothing was found");
 
         Path home = out.resolve("search-map.py");
-        assertEquals(List.of("journals", "report.html"), names(home));
+        assertEquals(List.of("journals", "junit.xml", "report.html"), names(home));
         try (Stream<Path> journals = Files.list(home.resolve("journals"))) {
             List<Integer> numbers = Pattern.compile("\"number\":(\\d+)")
                     .matcher(Files.readString(journals.findFirst().orElseThrow()))

@@ -116,7 +116,8 @@ final class CoverageProperties {
                                 events,
                                 CrashRecord.read(directory),
                                 gap,
-                                "",
+                                null,
+                                List.of(),
                                 new Entry.Time(0, Map.of(), 0)));
                 all.add(new Ran(next, result.took().toMillis()));
             }

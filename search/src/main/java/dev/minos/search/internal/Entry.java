@@ -1,12 +1,17 @@
 package dev.minos.search.internal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.MinosVersion;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.shrink.Rate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,15 +25,40 @@ public record Entry(
     /**
      * @param shard such as {@code 1/4}
      * @param continues the journals whose outcomes this one replaces; null in those of releases that wrote no {@link End}
+     * @param version that of Minos; it and the rest are empty in the journals of earlier releases
+     * @param build the store's, as the user names it
+     * @param known the reason for each known finding, by its name
      */
     public record Start(
             String system,
             String command,
             long seed,
             String shard,
-            @JsonSetter(nulls = Nulls.SET) @Nullable List<String> continues) {
+            @JsonSetter(nulls = Nulls.SET) @Nullable List<String> continues,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String version,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String started,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String build,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> known) {
         public Start(String system, String command, long seed, String shard) {
-            this(system, command, seed, shard, List.of());
+            this(system, command, seed, shard, "", KnownFindings.NONE);
+        }
+
+        public Start(String system, String command, long seed, String shard, String build, KnownFindings known) {
+            this(
+                    system,
+                    command,
+                    seed,
+                    shard,
+                    List.of(),
+                    MinosVersion.current(),
+                    Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    build,
+                    known.entries().stream()
+                            .collect(Collectors.toMap(KnownFindings.Known::name, KnownFindings.Known::reason)));
+        }
+
+        Start continuing(List<String> journals) {
+            return new Start(system, command, seed, shard, journals, version, started, build, known);
         }
     }
 
@@ -69,6 +99,7 @@ public record Entry(
      * @param struck the faults that struck at such a step, each as {@code FAULT at STEP}
      * @param companions the workloads that ran beside {@code workload}, as far as they have a verdict
      * @param profile what had been measured of the store by its end; null in the journals of earlier releases
+     * @param results null if it could not run, and in the journals of earlier releases
      * @param time null if it could not run, and in the journals of earlier releases
      */
     public record Episode(
@@ -92,7 +123,8 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> struck,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> companions,
             @Nullable Time time,
-            @Nullable StoreProfile profile) {
+            @Nullable StoreProfile profile,
+            @Nullable Results results) {
         /** The workloads that have a verdict. */
         List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());
@@ -103,6 +135,15 @@ public record Entry(
     }
 
     /**
+     * @param countsFor the {@link Finding#run} of its finding; empty if it has none
+     * @param cleared the earlier or known findings whose scenario it ran and passed, by their {@link Finding#id}
+     */
+    public record Results(List<Outcome> workloads, String countsFor, List<String> cleared) {}
+
+    /** @param reason why the workload did not pass; empty if it did */
+    public record Outcome(String workload, String conclusion, String reason) {}
+
+    /**
      * @param faults how many took effect in an episode
      * @param phases the milliseconds of each of its phases
      * @param afterMillis from the start of the search to its end
@@ -110,12 +151,16 @@ public record Entry(
     public record Time(int faults, Map<String, Long> phases, long afterMillis) {}
 
     /**
-     * One cause of failed episodes. A later entry with its key replaces an earlier one of its journal.
+     * A failed episode that was kept. A later entry with its key and run replaces it.
      *
      * @param sentence the verdict of the episode that was kept
      * @param counterexample its anomalies, as the terminal shows them
      * @param run its directory, relative to the search's
      * @param afterMillis from the start of the search to the end of that episode
+     * @param symptoms its key, and those of the symptoms that came with it
+     * @param faults the {@link FaultKinds} that it may need
+     * @param minimal whether shrinking has shown that it needs all of them
+     * @param known the name of the known finding that covers it; empty if it is new
      */
     public record Finding(
             String key,
@@ -124,9 +169,63 @@ public record Entry(
             List<String> counterexample,
             String run,
             long afterMillis,
-            Reproduction reproduction) {
-        public Finding with(Reproduction other) {
-            return new Finding(key, description, sentence, counterexample, run, afterMillis, other);
+            Reproduction reproduction,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String cause,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> symptoms,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> faults,
+            boolean minimal,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String known) {
+        public Finding {
+            // Earlier releases stored neither symptoms nor faults.
+            if (symptoms.isEmpty()) {
+                symptoms = List.of(key);
+                faults = FaultKinds.ofPlan(reproduction.withoutFaults() ? List.of() : reproduction.plan());
+            }
+        }
+
+        /** Returns a name that is the same in every search. */
+        @JsonProperty
+        public String id() {
+            return known.isEmpty() ? "finding-%08x".formatted((key + faults).hashCode()) : known;
+        }
+
+        boolean mayNeedOnly(List<String> kinds) {
+            return faults.containsAll(kinds) && (!minimal || kinds.containsAll(faults));
+        }
+
+        /** Only a run that failed again shows that the other kinds of fault are not needed. */
+        Finding replayed(Reproduction other, boolean isReproduced, boolean isMinimal) {
+            List<String> kinds = FaultKinds.ofPlan(other.withoutFaults() ? List.of() : other.plan());
+            boolean isShown = (isReproduced || other.withoutFaults()) && faults.containsAll(kinds);
+            return new Finding(
+                    key,
+                    description,
+                    sentence,
+                    counterexample,
+                    run,
+                    afterMillis,
+                    other,
+                    cause,
+                    symptoms,
+                    isShown ? kinds : faults,
+                    isShown && isMinimal,
+                    known);
+        }
+
+        Finding knownAs(String name) {
+            return new Finding(
+                    key,
+                    description,
+                    sentence,
+                    counterexample,
+                    run,
+                    afterMillis,
+                    reproduction,
+                    cause,
+                    symptoms,
+                    faults,
+                    minimal,
+                    name);
         }
     }
 
@@ -149,7 +248,9 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> nearest) {
         /** The faults to show, a line each. */
         public List<String> shown() {
-            return nearest.isEmpty() ? plan.stream().map(FaultText::step).toList() : nearest;
+            return nearest.isEmpty()
+                    ? plan.stream().map(FaultText::step).toList()
+                    : nearest.stream().map(FaultText::words).toList();
         }
 
         /** What the reader must know about {@link #shown}; empty if they are simply the plan. */

@@ -1,6 +1,7 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.failure.FailureKind;
@@ -9,8 +10,11 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -86,14 +90,16 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
      * Its line in the journal.
      *
      * @param gap why it tested too little for its kind; null if it tested enough
-     * @param finding the key of its finding; empty if it has none
+     * @param finding the one that it counts for
+     * @param retried the findings whose scenario it is
      */
     Entry.Episode entry(
             StoreProfile profile,
             RunEvents events,
             CrashRecord crashes,
             @Nullable String gap,
-            String finding,
+            Entry.@Nullable Finding finding,
+            List<String> retried,
             Entry.@Nullable Time time) {
         boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
         Stream<String> struck = events.strikes().stream()
@@ -114,7 +120,7 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                 profile.knowsFailover() ? profile.failover() : 0,
                 Stream.concat(struck, disks).distinct().toList(),
                 events.events().stream().map(RunEvents.Event::kind).distinct().toList(),
-                finding,
+                finding == null ? "" : finding.key(),
                 Measurements.changes(events).size(),
                 episode.isProbe(),
                 all.stream().anyMatch(Measurements::hasFailedOver),
@@ -126,7 +132,25 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                         .map(this::workload)
                         .toList(),
                 time,
-                profile);
+                profile,
+                new Entry.Results(
+                        all.stream().map(this::outcome).toList(),
+                        finding == null ? "" : finding.run(),
+                        hasPassed(result) && gap == null ? retried : List.of()));
+    }
+
+    private Entry.Outcome outcome(RunResult one) {
+        return new Entry.Outcome(workload(one), one.conclusion().text(), hasPassed(one) ? "" : one.sentence());
+    }
+
+    /** Moves the files of a stopped cluster to the run that speaks for the episode, from whichever run has them. */
+    void gatherClusterFiles() throws IOException {
+        for (RunResult other : all) {
+            Path nodes = new RunDirectory(other.directory()).nodes();
+            if (!hasPassed(result) && !other.equals(result) && Files.exists(nodes)) {
+                SharedCluster.moveMissing(nodes, new RunDirectory(result.directory()).nodes());
+            }
+        }
     }
 
     /** The line of an episode that could not run. */
@@ -142,7 +166,7 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
         List<String> none = List.of();
         return new Entry.Episode(
                 number, name, nodes, plan, choices, failed, reason, 0, 0, failover, none, none, "", 0, isProbe, false,
-                none, none, none, null, profile);
+                none, none, none, null, profile, null);
     }
 
     private String workload(RunResult one) {

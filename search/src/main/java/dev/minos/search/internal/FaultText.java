@@ -7,7 +7,41 @@ import java.time.Duration;
 
 /** Faults in words, for readers who do not know the syntax of plans. */
 final class FaultText {
+    /** Each row has the syntax of a fault and its words. */
+    private static final String[][] WORDS = {
+        {"unsync-drop (\\S+) strict", "cut the power of $1 on a strict disk"},
+        {"unsync-drop (\\S+)", "cut the power of $1"},
+        {"torn-write (\\S+)", "cut the power of $1 in the middle of a write"},
+        {"disk-error (\\S+) once", "fail one disk operation of $1"},
+        {"disk-error (\\S+) (read|write|fsync) (\\S+%)", "fail $3 of the disk $2s of $1"},
+        {"disk-full (\\S+)", "fill the disk of $1"},
+        {"slow-fsync (\\S+)", "delay each fsync of $1 by"},
+        {"strobe (\\S+) (\\S+) (\\S+)", "let $1 run for $2 and pause for $3 in turn"},
+        {"flaky (\\S+) (\\S+) (\\S+)", "connect $1 for $2 and cut it off for $3 in turn"},
+        {"slow (\\S+)", "delay the traffic of $1 by"},
+        {"ramp (\\S+)", "raise the network delay of $1 to"},
+        {"(lose|duplicate|reorder) (\\S+) (\\S+%)", "$1 $3 of the packets of $2"},
+        {"reset (\\S+)", "reset the connections of $1"},
+        {"clock (\\S+)", "change the clock of $1 by"},
+        {"transfer (\\S+)", "transfer the leadership to $1"},
+        {"flip-bit (\\S+)", "flip a bit in a file of $1"},
+        {"tear (\\S+)", "zero the end of a file of $1"},
+        {"lose-file (\\S+)", "delete a file of $1"},
+    };
+
     private FaultText() {}
+
+    /** Rewrites the fault at the start of a line, or after its time. Faults such as {@code kill n1} are plain already. */
+    static String words(String line) {
+        for (String[] row : WORDS) {
+            String text = line.replaceFirst("(?<=^|\\d s: )" + row[0], row[1]);
+            if (!text.equals(line)) {
+                return text.replaceFirst(" of all(?= |$)", " of all nodes")
+                        .replaceFirst(" of it(?= |$)", " of that node");
+            }
+        }
+        return line;
+    }
 
     /** Two faults have the name of a family of {@code --faults} that means something else. */
     static String name(String verb) {
@@ -41,7 +75,9 @@ final class FaultText {
         Plan.Until until = step.until();
         String writes =
                 until == null ? "" : ", and until the store has acknowledged " + Formats.count(until.writes(), "write");
-        return start + step.fault().line() + (step.hold().isZero() ? "" : " for " + time(step.hold())) + writes;
+        String fault = step.fault().line();
+        boolean isInstant = step.hold().toMillis() <= 1 || fault.endsWith(" once");
+        return start + words(fault) + (isInstant ? "" : " for " + time(step.hold())) + writes;
     }
 
     private static String time(Duration time) {

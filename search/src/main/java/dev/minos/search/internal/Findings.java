@@ -2,6 +2,8 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.Trees;
 import dev.minos.report.ReportPage;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
@@ -9,23 +11,28 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups failed episodes by cause, keeps the first of each group, and finds a scenario that reproduces it. Belongs to one
+ * Keeps the failed episodes that {@link Triage} tells apart, and finds scenarios that reproduce them. It belongs to one
  * thread, except for {@link #reproduce} and {@link #interrupt}.
  */
 final class Findings {
@@ -35,59 +42,118 @@ final class Findings {
     private static final int MAX_FAULTS = 10;
 
     private static final int MAX_CANDIDATES = 50;
-    /** This number of findings bounds the disk that a store with many symptoms fills. */
-    private static final int MAX_KEPT = 50;
+    private static final int EPISODES_OF_A_FINDING = 3;
+    /** Once the kept episodes have this size, only the first episode of a finding is kept. */
+    private static final long FURTHER_EPISODES_BYTES = 1L << 30;
+    /** Once they have this size, it is kept without the nodes' data. */
+    private static final long DATA_BYTES = 4L << 30;
 
     private final SearchDirectory directory;
     private final ScenarioRun.Setup setup;
     private final Consumer<String> told;
-    private final Symptoms seen = new Symptoms();
+    private final KnownFindings known;
+    private final Set<List<Object>> variants = new HashSet<>();
+    private long keptBytes;
 
     private volatile boolean interrupted;
     private final Set<Reproducer> running = ConcurrentHashMap.newKeySet();
 
-    Findings(SearchDirectory directory, ScenarioRun.Setup setup, Consumer<String> told) {
+    Findings(SearchDirectory directory, ScenarioRun.Setup setup, KnownFindings known, Consumer<String> told) {
+        this.known = known;
         this.directory = directory;
         this.setup = setup;
         this.told = told;
     }
 
-    /** The symptom that makes an episode with these a new finding; null if it belongs to a known one. */
-    @Nullable
-    FailureKind unexplained(List<FailureKind> symptoms) {
-        return directory.own().findings().size() < MAX_KEPT ? seen.unexplained(symptoms) : null;
+    /** @param earlier the episodes before it on its cluster */
+    Triage triage(List<RunResult> results, List<Scenario> earlier) throws IOException {
+        if (results.stream().noneMatch(result -> result.conclusion() == Conclusion.VIOLATED)) {
+            return new Triage(List.of(), KnownFindings.NONE, List.of());
+        }
+        Path run = results.get(0).directory();
+        List<String> faults = new ArrayList<>();
+        RunEvents.read(run).strikes().forEach(strike -> faults.add(strike.fault()));
+        boolean hasOldDamage = results.stream()
+                .flatMap(result -> result.observations().storeFailureReasons().stream())
+                .anyMatch(clause -> clause.kind() == Clause.Kind.CHANGED_KEY);
+        if (faults.isEmpty() || hasOldDamage) {
+            earlier.forEach(one -> one.faults().forEach(fault -> faults.add(fault.line())));
+        }
+        List<String> kinds = FaultKinds.of(faults.stream());
+        return new Triage(directory.own().groups(), known.applyingTo(kinds, run), kinds);
     }
 
-    /** The key of the finding of an episode without an unexplained symptom. Beyond the limit, it may be of none. */
-    String keyOf(List<FailureKind> symptoms) {
-        return Objects.requireNonNullElse(
-                seen.findingOf(symptoms), symptoms.get(0).key());
+    /** The finding that an episode counts for, and whether that is still to be replayed. */
+    record Found(Entry.Finding finding, FailureKind kind, boolean needsReplays) {
+        boolean isNew() {
+            return needsReplays && finding.known().isEmpty();
+        }
+    }
+
+    /**
+     * Keeps a failed episode if it is the first of its finding, or differs from those that are kept.
+     *
+     * @param forKnown the time that is left for showing that an episode only looks like a known finding
+     */
+    Found add(EpisodeResult judged, Triage triage, Duration after, ReplayTime forKnown) throws IOException {
+        Triage.Decision decision = triage.decide(judged.symptoms());
+        FailureKind kind = decision.kind();
+        FindingGroup group = decision.group();
+        Scenario scenario = judged.episode().fitted();
+        Entry.Finding old = group == null ? recurring(scenario, decision) : null;
+        if (old != null) {
+            return new Found(old, kind, false);
+        }
+        boolean isDoubtful = forKnown.shrinks()
+                && triage.known()
+                        .listing(kind.key())
+                        .filter(entry -> !entry.faults().containsAll(triage.faults()))
+                        .isPresent();
+        boolean differs = variants.add(List.of(kind.key(), triage.faults(), scenario.nodes()));
+        if (group != null) {
+            boolean fits = group.isKnown()
+                    || (group.finding().key().equals(kind.key())
+                            && triage.faults().containsAll(group.finding().faults()));
+            boolean hasRoom = isDoubtful || group.episodes().size() < EPISODES_OF_A_FINDING;
+            if (!differs || !fits || !hasRoom || keptBytes >= FURTHER_EPISODES_BYTES) {
+                return new Found(group.finding(), kind, false);
+            }
+        }
+        Entry.Finding finding = record(keep(judged, decision, triage.faults(), after));
+        keepBeside(judged, new Triage(directory.own().groups(), triage.known(), triage.faults()));
+        if (group == null && decision.isKnown()) {
+            told.accept("known    " + finding.known() + ": " + finding.description());
+        }
+        return new Found(finding, kind, decision.isNew() || isDoubtful);
     }
 
     /**
      * Records a finding of an earlier search again, if this was its scenario. Any other episode with its symptom may
      * show another bug, so it needs evidence of its own.
      */
-    boolean recurs(Scenario episode, FailureKind kind, List<FailureKind> symptoms) throws IOException {
+    private Entry.@Nullable Finding recurring(Scenario episode, Triage.Decision decision) throws IOException {
         for (SearchRecord.Located earlier : directory.earlier().findings()) {
             Entry.Finding old = earlier.finding();
-            Path file = earlier.directory().resolve(old.reproduction().scenario());
-            if (old.key().equals(kind.key())
+            if (old.key().equals(decision.kind().key())
                     && old.reproduction().failed() > 0
                     && old.reproduction().plan().equals(episode.plan().lines())
-                    && Files.exists(file)) {
+                    && Files.exists(earlier.scenario())
+                    && (decision.isKnown() || knownName(old).isEmpty())) {
                 told.accept("again    " + old.description());
-                record(old, kind, symptoms);
-                return true;
+                return record(old);
             }
         }
-        return false;
+        return null;
     }
 
-    /** Moves the episode out of the work directory, and records it as a finding that has not been replayed. */
-    Entry.Finding keep(RunResult episode, long number, FailureKind kind, List<FailureKind> symptoms, Duration after)
+    /** Moves the episode out of the work directory, and returns it as a finding that has not been replayed. */
+    private Entry.Finding keep(EpisodeResult judged, Triage.Decision decision, List<String> faults, Duration after)
             throws IOException {
+        RunResult episode = judged.result();
+        FailureKind kind = decision.kind();
+        long number = judged.episode().number();
         Path run = Files.move(episode.directory(), directory.kept(number));
+        String cause = "";
         String name = run.getFileName().toString();
         Path scenario = new RunDirectory(run).scenario();
         List<String> counterexample = List.of();
@@ -95,40 +161,87 @@ final class Findings {
         Entry.Reproduction reproduction = new Entry.Reproduction(
                 name + "/" + scenario.getFileName(), plan, ReplayLine.command("replay", run), 0, 0, false, List.of());
         try {
+            limitSize(run);
             counterexample = ViolationText.lines(episode.modes(), run);
             Reproducer unreplayed = reproducer(run, kind, List.of());
             reproduction = write(unreplayed.original(), run, unreplayed.nearest());
             ReportPage.write(run);
+            cause = kind.isWrongData() ? ReportPage.cause(run).orElse("") : "";
         } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
             // The verdict holds without its explanation.
             told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
         long millis = after.toMillis();
-        Entry.Finding finding = new Entry.Finding(
-                kind.key(), kind.description(), episode.sentence(), counterexample, name, millis, reproduction);
-        return record(finding, kind, symptoms);
+        return new Entry.Finding(
+                kind.key(),
+                kind.description(),
+                episode.sentence(),
+                counterexample,
+                name,
+                millis,
+                reproduction,
+                cause,
+                decision.keys(),
+                faults,
+                false,
+                "");
+    }
+
+    private void limitSize(Path run) throws IOException {
+        if (keptBytes >= DATA_BYTES) {
+            told.accept("data     not kept in " + run + ", since the kept episodes have reached 4 GiB");
+            try (Stream<Path> nodes = Files.list(new RunDirectory(run).nodes())) {
+                for (Path node : nodes.toList()) {
+                    Trees.remove(node.resolve("data"));
+                }
+            }
+        }
+        keptBytes += bytes(run.toFile());
+    }
+
+    /** Files that cannot be read, such as those of a container, count as empty. */
+    private static long bytes(File file) {
+        File[] children = Files.isSymbolicLink(file.toPath()) ? new File[0] : file.listFiles();
+        return children == null
+                ? file.length()
+                : Arrays.stream(children).mapToLong(Findings::bytes).sum();
     }
 
     /**
      * Keeps the runs of a finding's other workloads that failed in a way that no finding explains. The cause is usually the
      * same, so they are not findings of their own.
      */
-    void keepBeside(List<EpisodeResult> others, long number) throws IOException {
-        for (EpisodeResult other : others) {
-            FailureKind kind = unexplained(other.symptoms());
-            if (kind != null) {
+    private void keepBeside(EpisodeResult judged, Triage triage) throws IOException {
+        for (EpisodeResult other : judged.otherFailures()) {
+            Triage.Decision decision = triage.decide(other.symptoms());
+            if (decision.isNew()) {
                 RunResult run = other.result();
-                Path kept = Path.of(directory.kept(number) + "-" + (other.all().indexOf(run) + 1));
-                told.accept("also     " + kind.description() + ": " + Files.move(run.directory(), kept));
+                Path kept = Path.of(directory.kept(judged.episode().number()) + "-"
+                        + (other.all().indexOf(run) + 1));
+                told.accept("also     " + decision.kind().description() + ": " + Files.move(run.directory(), kept));
+                keptBytes += bytes(kept.toFile());
             }
         }
     }
 
-    private Entry.Finding record(Entry.Finding finding, FailureKind kind, List<FailureKind> symptoms)
-            throws IOException {
-        seen.add(kind, symptoms);
+    /** Journals a kept episode, as known or as new. Its replays can show that it is not the known finding after all. */
+    Entry.Finding record(Entry.Finding kept) throws IOException {
+        Entry.Finding finding = kept.knownAs(knownName(kept));
         directory.add(Entry.of(finding));
+        Path run = directory.path().resolve(finding.run());
+        Files.writeString(run.resolve(FindingText.SNIPPET), KnownFindings.snippet(finding));
+        Files.writeString(
+                run.resolve(FindingText.SUMMARY),
+                FindingText.markdown(finding, directory.own().starts().get(0)));
         return finding;
+    }
+
+    private String knownName(Entry.Finding finding) throws IOException {
+        return known.applyingTo(finding.faults(), directory.path().resolve(finding.run()))
+                .listing(finding.key())
+                .filter(entry -> finding.mayNeedOnly(entry.faults()))
+                .map(KnownFindings.Known::name)
+                .orElse("");
     }
 
     /**
@@ -142,7 +255,10 @@ final class Findings {
         Path run = directory.path().resolve(finding.run());
         // The trials of a slow store can use up the time that was meant for replays.
         Reproducer.Budget budget = new Reproducer.Budget(
-                allowed.time(), allowed.shrinks() ? ReplayTime.CONFIRMATION : Duration.ZERO, replays, MAX_CANDIDATES);
+                allowed.time(),
+                allowed.shrinks() && finding.known().isEmpty() ? ReplayTime.CONFIRMATION : Duration.ZERO,
+                replays,
+                MAX_CANDIDATES);
         try {
             Reproducer current = reproducer(run, kind, earlier);
             running.add(current);
@@ -153,7 +269,7 @@ final class Findings {
                     allowed.shrinks() || finding.reproduction().plan().size() > MAX_FAULTS
                             ? current.shrink(budget)
                             : current.confirm(budget);
-            return finding.with(write(result, run, current.nearest()));
+            return finding.replayed(write(result, run, current.nearest()), result.isReproduced(), result.minimal());
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));

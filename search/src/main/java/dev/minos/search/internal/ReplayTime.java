@@ -16,6 +16,13 @@ record ReplayTime(Duration time, boolean shrinks) {
     private static final Duration SHRINKING = Duration.ofMinutes(3);
     private static final Duration LEAST_SHRINKING = Duration.ofSeconds(90);
 
+    /** Returns the time for shrinking episodes that look like known findings: a tenth of a search, or zero. */
+    static ReplayTime ofKnown(Search.Settings settings, Duration left, Duration spent) {
+        Duration time = Collections.min(List.of(settings.time().dividedBy(10).minus(spent), left, SHRINKING));
+        boolean shrinks = settings.replays() > 0 && time.compareTo(LEAST_SHRINKING.dividedBy(3)) >= 0;
+        return new ReplayTime(shrinks ? time : Duration.ZERO, shrinks);
+    }
+
     /**
      * Shrinking gets a fifth of a search, or the rest of one that ends with this finding.
      *

@@ -5,24 +5,22 @@ import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.data.ValueLimits;
-import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.StoreProfile.Measure;
-import dev.minos.scenario.internal.result.AnomalyText;
-import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.search.internal.Findings.Found;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -33,12 +31,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  * call {@link #interrupt}.
  */
 public final class Search {
-    private static final int MAX_WARNINGS = 5;
     /** Faults end with their job or the search, but an episode has at least so long for them. */
     private static final Duration LEAST_BUDGET = Duration.ofSeconds(3);
 
@@ -69,12 +64,13 @@ public final class Search {
     private final JobLimit limit;
     private final List<Job> jobs = new CopyOnWriteArrayList<>();
     private final Suspects suspects = new Suspects();
-    private final Set<String> warned = new HashSet<>();
+    private final Map<String, List<String>> retried;
     private final long began = System.nanoTime();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean knowsValues = new AtomicBoolean();
 
     private Duration reproducing = Duration.ZERO;
+    private Duration shrinkingKnown = Duration.ZERO;
     private long lastNumber;
     private int mostAtOnce;
 
@@ -89,7 +85,14 @@ public final class Search {
      * @param mostJobs how many may do so if the machine has room for them
      */
     public record Settings(
-            long seed, String command, Duration time, int replays, boolean stopsAtFinding, int jobs, int mostJobs) {}
+            long seed,
+            String command,
+            Duration time,
+            int replays,
+            boolean stopsAtFinding,
+            int jobs,
+            int mostJobs,
+            KnownFindings known) {}
 
     /** Hears what happens while a search runs. */
     public interface Listener {
@@ -107,9 +110,13 @@ public final class Search {
         this.scope = scope;
         this.directory = directory;
         this.listener = listener;
-        findings = new Findings(directory, setup(system.systems()), listener::line);
+        findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
         lastNumber = directory.earlier().episodes();
         episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
+        retried = Regressions.names(directory.earlier(), settings.known(), system, scope);
+        settings.known().scenarios().values().stream()
+                .flatMap(file -> Regressions.scenario(file, system, scope))
+                .forEach(scenario -> episodes.postpone(PlannedEpisode.repeating(0, scenario)));
         limit = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
         this.system = system;
@@ -238,7 +245,7 @@ public final class Search {
     }
 
     private synchronized boolean isSatisfied() {
-        return settings.stopsAtFinding() && !directory.own().findings().isEmpty();
+        return settings.stopsAtFinding() && !directory.own().newFindings().isEmpty();
     }
 
     private Duration elapsed() {
@@ -329,12 +336,12 @@ public final class Search {
         }
     }
 
-    private record Found(Entry.Finding finding, FailureKind kind) {}
-
-    /** Records an episode, and returns its finding if that is new. */
+    /** Records an episode, and returns its finding if that is to be replayed. */
     private synchronized @Nullable Found judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
             throws IOException, InterruptedException {
-        EpisodeResult judged = EpisodeResult.of(next, results, symptoms -> findings.unexplained(symptoms) != null);
+        Triage triage = findings.triage(results, job.warm.earlier());
+        EpisodeResult judged = EpisodeResult.of(
+                next, results, symptoms -> triage.decide(symptoms).isNew());
         RunResult result = judged.result();
         if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
             return null;
@@ -355,46 +362,55 @@ public final class Search {
         if (!before.equals(scope.entry())) {
             directory.add(Entry.of(scope.entry()));
         }
-        results.forEach(one -> warn(number, one));
+        results.forEach(one -> suspects.warn(number, one, listener::line));
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
-        List<FailureKind> symptoms = judged.symptoms();
-        if (symptoms.isEmpty()) {
-            record(judged.entry(episodes.profile(), events, crashes, gap, "", time));
+        judged.gatherClusterFiles();
+        if (!judged.hasFailed()) {
+            List<String> names =
+                    retried.getOrDefault(next.author() == null ? ScenarioYaml.text(next.fitted()) : "", List.of());
+            record(judged.entry(episodes.profile(), events, crashes, gap, null, names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return null;
         }
-        FailureKind kind = findings.unexplained(symptoms);
-        Entry.Finding finding = kind == null || findings.recurs(next.fitted(), kind, symptoms)
-                ? null
-                : findings.keep(result, number, kind, symptoms, elapsed());
-        String key = kind == null ? findings.keyOf(symptoms) : kind.key();
-        record(judged.entry(episodes.profile(), events, crashes, gap, key, time));
-        episodes.failed(job.use, next, finding == null);
-        if (kind != null && finding != null) {
-            listener.found(finding, directory.own().findings().size());
-            findings.keepBeside(judged.otherFailures(), number);
-            directory.writePage();
-            if (settings.stopsAtFinding()) {
-                jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
-            }
-            return new Found(finding, kind);
+        Found found = findings.add(judged, triage, elapsed(), ReplayTime.ofKnown(settings, left(), shrinkingKnown));
+        record(judged.entry(episodes.profile(), events, crashes, gap, found.finding(), List.of(), time));
+        episodes.failed(job.use, next, !found.isNew());
+        if (found.isNew()) {
+            announce(job, found.finding());
         }
-        return null;
+        return found.needsReplays() ? found : null;
+    }
+
+    private void announce(Job job, Entry.Finding finding) throws IOException {
+        listener.found(finding, directory.own().newFindings().indexOf(finding) + 1);
+        directory.writePage();
+        if (settings.stopsAtFinding()) {
+            jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
+        }
     }
 
     private void reproduce(Job job, Found found) throws IOException, InterruptedException {
         ReplayTime allowed;
         synchronized (this) {
-            allowed = ReplayTime.of(settings, left(), reproducing, episodes.profile());
+            allowed = found.isNew()
+                    ? ReplayTime.of(settings, left(), reproducing, episodes.profile())
+                    : ReplayTime.ofKnown(settings, left(), shrinkingKnown);
             listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         }
         job.warm.discard();
         Duration before = elapsed();
         Entry.Finding replayed =
-                findings.reproduce(found.finding, found.kind, job.warm.earlier(), allowed, settings.replays());
+                findings.reproduce(found.finding(), found.kind(), job.warm.earlier(), allowed, settings.replays());
         synchronized (this) {
-            directory.add(Entry.of(replayed));
-            reproducing = reproducing.plus(elapsed().minus(before).dividedBy(limit.allowed()));
+            Entry.Finding recorded = findings.record(replayed);
+            Duration took = elapsed().minus(before).dividedBy(limit.allowed());
+            if (found.isNew()) {
+                reproducing = reproducing.plus(took);
+            } else if (directory.own().newFindings().contains(recorded)) {
+                announce(job, recorded);
+            } else {
+                shrinkingKnown = shrinkingKnown.plus(took);
+            }
         }
     }
 
@@ -433,17 +449,6 @@ public final class Search {
     private void record(Entry.Episode episode) throws IOException {
         directory.add(Entry.of(episode));
         episodes.recorded(episode);
-    }
-
-    /** The first few warnings that differ in more than their numbers. */
-    private void warn(long number, RunResult result) {
-        for (ModeResult mode : result.modes()) {
-            for (String warning : mode.details().getOrDefault(Judge.WARNINGS, List.of())) {
-                if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {
-                    listener.line("warning  episode " + number + ": " + AnomalyText.plain(warning));
-                }
-            }
-        }
     }
 
     public List<String> suspects() {

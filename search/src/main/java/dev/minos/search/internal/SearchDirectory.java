@@ -55,7 +55,7 @@ public final class SearchDirectory implements AutoCloseable {
                 Files.createDirectory(work()).resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock.lock();
         journal = Journal.create(path, TIME.format(Instant.now()) + "-" + tag);
-        add(Entry.of(new Entry.Start(start.system(), start.command(), start.seed(), start.shard(), continued)));
+        add(Entry.of(start.continuing(continued)));
         Path link = Files.createSymbolicLink(out.resolve(".latest-" + tag), path.getFileName());
         Files.move(link, out.resolve("latest"), StandardCopyOption.ATOMIC_MOVE);
     }
@@ -121,6 +121,10 @@ public final class SearchDirectory implements AutoCloseable {
         return own;
     }
 
+    public SearchRecord all() throws IOException {
+        return SearchRecord.read(List.of(path));
+    }
+
     void add(Entry entry) throws IOException {
         journal.append(entry);
         own.add(entry, path);
@@ -137,9 +141,12 @@ public final class SearchDirectory implements AutoCloseable {
         add(Entry.of(own.cutShort(Conclusion.FAILED, "The testbed failed: " + reason)));
     }
 
-    /** The page of all invocations. */
+    /** Writes the page and {@code junit.xml} of all invocations, and returns the page. */
     public Path writePage() throws IOException {
-        Path draft = SearchPage.write(SearchRecord.read(List.of(path)), path.resolve(".report-" + tag));
+        SearchRecord all = all();
+        Path junit = Files.writeString(path.resolve(".junit-" + tag), FindingText.junit(all));
+        Files.move(junit, path.resolve("junit.xml"), StandardCopyOption.ATOMIC_MOVE);
+        Path draft = SearchPage.write(all, path.resolve(".report-" + tag));
         return Files.move(draft, path.resolve("report.html"), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -6,6 +6,7 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,15 +40,15 @@ public record SearchPage(SearchRecord search, Path home) {
                 search.starts().stream().map(Entry.Start::system).distinct().collect(Collectors.joining(", ")), 120);
         List<Markup> findings = new ArrayList<>();
         List<Markup> names = new ArrayList<>();
-        search.findings().stream()
-                .sorted(Comparator.comparing(search::isOutdated))
-                .forEach(one -> {
-                    findings.add(finding(findings.size() + 1, one));
-                    String name = Formats.visible(one.finding().description(), 200);
-                    String link = "<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>";
-                    names.add(Markup.when(
-                            !search.isOutdated(one), Markup.of(link, findings.size(), findings.size(), name)));
-                });
+        List<FindingGroup> groups = search.groups();
+        for (FindingGroup group : groups) {
+            int number = findings.size() + 1;
+            findings.add(finding(number, group));
+            String name = Formats.visible(
+                    group.finding().description() + "; needs " + FindingText.needs(group.finding()), 400);
+            Markup link = Markup.of("<p><a href=\"#finding-{}\">Finding {}</a>: {}</p>", number, number, name);
+            names.add(Markup.when(group.isNew() && groups.size() > 1, link));
+        }
         List<String> reasons = search.reasons().stream()
                 .map(reason -> Formats.count(reason.getValue()) + " × " + reason.getKey())
                 .toList();
@@ -85,30 +85,63 @@ public record SearchPage(SearchRecord search, Path home) {
         return Page.still("Search: " + systems + " – Minos", main);
     }
 
-    private Markup finding(int number, SearchRecord.Located located) {
+    private Markup finding(int number, FindingGroup group) {
+        SearchRecord.Located located = group.episodes().get(0);
         Entry.Finding finding = located.finding();
         Entry.Reproduction reproduction = finding.reproduction();
         return Markup.of(
                 """
                 <section class="run" id="finding-{}"><h2>{} {}: {}</h2>
                 <p>{}</p>{}
-                <p>Seen in {}, first after {}.</p>
+                <p>Seen in {}, first after {}. It needs {}.</p>
                 <h3>Scenario: {}</h3>
-                <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}</section>
+                <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}{}</section>
                 """,
                 number,
-                search.isOutdated(located) ? "Earlier finding" : "Finding",
+                group.isOutdated() ? "Earlier finding" : group.isKnown() ? "Known finding" : "Finding",
                 number,
                 Formats.visible(finding.description(), 200),
                 Formats.visible(introduction(finding), LONGEST_SENTENCE),
                 evidence(located),
-                Formats.count(Math.max(1, search.occurrences(finding)), "episode"),
-                Formats.duration(finding.afterMillis() * 1_000_000),
+                Formats.count(Math.max(1, search.occurrences(group)), "episode"),
+                Formats.duration(group.firstMillis() * 1_000_000),
+                Formats.visible(FindingText.needs(finding), 200),
                 reproduction.text(),
                 link(located.directory(), reproduction.scenario()),
                 Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
                 block(reproduction.shown()),
-                block(List.of(reproduction.command())));
+                command(reproduction.command()),
+                nextSteps(group));
+    }
+
+    private Markup nextSteps(FindingGroup group) {
+        SearchRecord.Located first = group.episodes().get(0);
+        String run = first.finding().run();
+        if (!new File(first.directory().toFile(), run + "/" + FindingText.SUMMARY).exists()) {
+            return Markup.NONE;
+        }
+        return Markup.of(
+                """
+                <p>These commands measure how often the episode fails, and shrink it:</p>{}{}
+                <p>It has a <a href="{}">summary for a bug tracker</a> and an <a href="{}">entry for the file of known findings</a>.</p>{}
+                """,
+                command(ReplayLine.command("replay", first.run()) + " --times 3"),
+                command(ReplayLine.command("shrink", first.run())),
+                link(first.directory(), run + "/" + FindingText.SUMMARY),
+                link(first.directory(), run + "/" + FindingText.SNIPPET),
+                group.episodes().stream().skip(1).map(this::otherEpisode).toList());
+    }
+
+    private Markup otherEpisode(SearchRecord.Located other) {
+        String report = link(other.directory(), other.finding().run() + "/report.html");
+        String needs = Formats.visible(FindingText.needs(other.finding()), 200);
+        return Markup.of("<p><a href=\"{}\">Another episode</a> needs {}.</p>", report, needs);
+    }
+
+    /** The page has no script, so a click selects the whole command for copying. */
+    private static Markup command(String line) {
+        String style = "white-space: pre-wrap; overflow-wrap: anywhere; -webkit-user-select: all; user-select: all";
+        return Markup.of("<pre class=\"picture\" style=\"{}\">{}</pre>", style, Formats.visible(line, 4000));
     }
 
     /** The finding's sentence without the anomaly, which the evidence below it describes. */
@@ -130,7 +163,7 @@ public record SearchPage(SearchRecord search, Path home) {
                     ReportPage.counterexamples(located.directory().resolve(finding.run()));
             return Markup.of(
                     "{}<p><a href=\"{}\">The episode's report</a> has its charts and logs.</p>",
-                    figures.isEmpty() ? List.of(text) : figures,
+                    figures.isEmpty() || FindingText.isOfNodes(finding) ? List.of(text) : figures,
                     link(located.directory(), finding.run() + "/report.html"));
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return Markup.of("{}<p class=\"hint\">The episode's files are gone or cannot be read.</p>", text);
@@ -165,6 +198,11 @@ public record SearchPage(SearchRecord search, Path home) {
                         .collect(Collectors.joining(", ")));
         facts.put("Failover time", search.failover() == 0 ? "" : Formats.duration(search.failover() * 1_000_000));
         List<Entry.Start> starts = search.starts();
+        for (Entry.Start start : starts) {
+            facts.put("Last started", start.started());
+            facts.put("Build of the store", start.build());
+            facts.put("Minos", start.version());
+        }
         List<String> commands = starts.subList(Math.max(0, starts.size() - MAX_COMMANDS), starts.size()).stream()
                 .map(start -> start.command() + "   # seed " + start.seed() + ", shard " + start.shard())
                 .toList();
@@ -174,7 +212,10 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     private Markup situations() {
-        List<String> events = search.inScope(Entry.Scope::events);
+        List<String> events = Stream.concat(
+                        search.inScope(Entry.Scope::events).stream(), search.events().keySet().stream())
+                .distinct()
+                .toList();
         List<Markup> rows = search.inScope(Entry.Scope::faults).stream()
                 .map(fault -> Markup.of(
                         "<tr><th scope=\"row\">{}</th>{}{}</tr>",

@@ -5,7 +5,6 @@ import dev.minos.scenario.Conclusion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +46,7 @@ public final class SearchRecord {
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
     private final Map<String, Map<String, Long>> steps = new TreeMap<>();
+    private final Set<String> cleared = new HashSet<>();
     private final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
@@ -64,9 +65,30 @@ public final class SearchRecord {
     private long judgedFaults;
     private long elapsedMillis;
     private long passedWithFaults;
+    private long failedWithFaults;
 
     /** A finding, and the directory of the search that has its files. */
-    public record Located(Entry.Finding finding, Path directory) {}
+    public record Located(Entry.Finding finding, Path directory) {
+        Path run() {
+            return directory.resolve(finding.run());
+        }
+
+        Path scenario() {
+            return directory.resolve(finding.reproduction().scenario());
+        }
+    }
+
+    /**
+     * An earlier or known finding that the latest invocations did not see.
+     *
+     * @param retried whether its scenario ran and passed
+     */
+    public record Unseen(String id, String description, boolean retried) {
+        public String text() {
+            return (retried ? "Not seen again, and its scenario passed: " : "Not retried: ") + description + " (" + id
+                    + ").";
+        }
+    }
 
     /** The totals of all journals, with the outcome of the latest. One that several directories have counts once. */
     public static SearchRecord read(List<Path> directories) throws IOException {
@@ -82,7 +104,7 @@ public final class SearchRecord {
             }
         }
         all.shards = Shards.of(invocations);
-        all.end = all.shards.outcome();
+        all.end = all.shards.outcome(all);
         return all;
     }
 
@@ -106,7 +128,10 @@ public final class SearchRecord {
             end = entry.end();
         }
         if (entry.finding() != null) {
-            findings.merge(entry.finding().key(), new Located(entry.finding(), directory), SearchRecord::better);
+            findings.merge(
+                    entry.finding().key() + entry.finding().run(),
+                    new Located(entry.finding(), directory),
+                    SearchRecord::better);
         }
     }
 
@@ -115,7 +140,7 @@ public final class SearchRecord {
         return earlier.directory().equals(later.directory()) || rate(later) >= rate(earlier) ? later : earlier;
     }
 
-    private static double rate(Located located) {
+    static double rate(Located located) {
         Entry.Reproduction reproduction = located.finding().reproduction();
         return reproduction.replays() == 0 ? 0 : (double) reproduction.failed() / reproduction.replays();
     }
@@ -132,12 +157,15 @@ public final class SearchRecord {
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
         if (!episode.plan().isEmpty() && !episode.measuring()) {
             withFaults++;
+            failedWithFaults += episode.finding().isEmpty() ? 0 : 1;
             passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;
         }
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
         episode.steps().forEach(this::strikesAt);
+        Entry.Results results = episode.results();
+        cleared.addAll(results == null ? List.of() : results.cleared());
         if (!episode.finding().isEmpty()) {
-            occurrences.merge(episode.finding(), 1L, Long::sum);
+            occurrences.merge(results == null ? episode.finding() : results.countsFor(), 1L, Long::sum);
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
             // It proves nothing, so what it reached does not count as tried.
             reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
@@ -199,25 +227,65 @@ public final class SearchRecord {
     /** The outcome of an invocation that ends with these episodes. */
     Entry.End judged() {
         String in = " in " + count(episodes, "episode");
-        if (!occurrences.isEmpty() || !findings.isEmpty()) {
-            return new Entry.End(Conclusion.VIOLATED, count(findings.size(), "finding") + in + ".");
+        if (findings.isEmpty() ? !occurrences.isEmpty() : !newFindings().isEmpty()) {
+            return new Entry.End(Conclusion.VIOLATED, found() + in + ".");
         }
         if (unstartedInARow >= MAX_FAILURES_IN_A_ROW
                 || (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2)) {
             return new Entry.End(Conclusion.FAILED, "The testbed failed" + in + ".");
         }
         return shortfall() == null
-                ? new Entry.End(Conclusion.EXPECTED, "Nothing was found" + in + "; " + passed() + " passed.")
+                ? new Entry.End(Conclusion.EXPECTED, found() + in + "; " + passed() + " passed.")
                 : new Entry.End(Conclusion.UNKNOWN, "Too little was tested: " + shortfall() + ".");
+    }
+
+    /** Returns the start of the sentence on an outcome. */
+    String found() {
+        int fresh = newFindings().size();
+        String novel = knownLines().isEmpty() ? "" : "new ";
+        return fresh > 0 || (findings.isEmpty() && !occurrences.isEmpty())
+                ? count(fresh, novel + "finding")
+                : "Nothing " + novel + "was found";
+    }
+
+    public List<String> knownLines() {
+        return groups().stream()
+                .filter(group -> group.isKnown() && !group.isOutdated())
+                .map(group -> "Known, in " + count(occurrences(group), "episode") + ": "
+                        + group.finding().description() + " (" + group.finding().id() + "): " + reason(group.finding()))
+                .toList();
+    }
+
+    String reason(Entry.Finding known) {
+        return starts.stream()
+                .flatMap(start -> Stream.ofNullable(start.known().get(known.known())))
+                .reduce("", (earlier, later) -> later);
+    }
+
+    public List<Unseen> unseen() {
+        Map<String, String> all = new TreeMap<>();
+        latest().flatMap(own -> own.starts.stream()).forEach(start -> all.putAll(start.known()));
+        groups().forEach(group -> all.put(group.finding().id(), group.finding().description()));
+        groups().stream()
+                .filter(group -> !group.isOutdated())
+                .forEach(group -> all.remove(group.finding().id()));
+        return all.entrySet().stream()
+                .map(one -> new Unseen(
+                        one.getKey(), one.getValue(), latest().anyMatch(own -> own.cleared.contains(one.getKey()))))
+                .toList();
+    }
+
+    private Stream<SearchRecord> latest() {
+        return shards.latest().isEmpty()
+                ? Stream.of(this)
+                : shards.latest().stream().map(Shards.Invocation::own);
     }
 
     /** The lines that follow the {@link #sentence} of what was {@link #read}. */
     public List<String> remarks() {
         List<String> lines = new ArrayList<>(shards.lines());
-        findings().stream()
-                .filter(this::isOutdated)
-                .forEach(old -> lines.add("Found earlier, and not seen again by the latest search: "
-                        + old.finding().description() + "."));
+        lines.addAll(knownLines());
+        unseen().forEach(one -> lines.add(one.text()));
         if (conclusion() != Conclusion.VIOLATED) {
             lines.addAll(neverMet());
             lines.addAll(neverRan());
@@ -280,17 +348,19 @@ public final class SearchRecord {
         if (passed() > 0 && situations.isEmpty()) {
             return "no fault took effect in " + count(episodes, "episode");
         }
-        if (passed() < LEAST_PASSED || passed() * 3 < episodes) {
-            return passed() + " of " + count(episodes, "episode") + " passed, and none failed; at least " + LEAST_PASSED
+        // Any episode that has failed is of a known finding. It counts neither for the search nor against it.
+        String others = " passed, and " + (violated() == 0 ? "none failed" : violated() + " had a known finding");
+        if (passed() < LEAST_PASSED || passed() * 3 < episodes - violated()) {
+            return passed() + " of " + count(episodes, "episode") + others + "; at least " + LEAST_PASSED
                     + ", and a third of all, must pass";
         }
         if (withFaults == 0) {
             return "the time was over before the first episode with random faults; give it a longer --time";
         }
         // Measurements and bursts nearly always pass, so they must not make up for the other episodes.
-        if (passedWithFaults * 3 < withFaults) {
-            return passedWithFaults + " of " + count(withFaults, "episode")
-                    + " with faults passed, and none failed; a third of them must pass";
+        if (passedWithFaults == 0 || passedWithFaults * 3 < withFaults - failedWithFaults) {
+            return passedWithFaults + " of " + count(withFaults, "episode") + " with faults" + others
+                    + "; a third of them must pass";
         }
         if (struck() == 0 && scopes.stream().anyMatch(Entry.Scope::needsCrashPoint)) {
             return "no fault struck at a step by which the store changes the files of its data directory";
@@ -320,18 +390,32 @@ public final class SearchRecord {
         return List.copyOf(all);
     }
 
-    public Collection<Located> findings() {
-        return findings.values();
+    /** Returns the new findings, then the known ones, then those of continued invocations. */
+    public List<FindingGroup> groups() {
+        return FindingGroup.of(
+                List.copyOf(findings.values()),
+                one -> latest().noneMatch(own -> own.findings.containsKey(one.finding.key() + one.finding.run())));
     }
 
-    /** How many episodes had this finding. */
-    public long occurrences(Entry.Finding finding) {
-        return occurrences.getOrDefault(finding.key(), 0L);
+    /** Returns the episode that speaks for each of the {@link #groups}. */
+    public List<Located> findings() {
+        return groups().stream().map(group -> group.episodes().get(0)).toList();
     }
 
-    /** Whether only invocations that have since been continued saw this finding. */
-    boolean isOutdated(Located located) {
-        return !shards.findings().contains(located.finding().key());
+    public List<Entry.Finding> newFindings() {
+        return groups().stream()
+                .filter(FindingGroup::isNew)
+                .map(FindingGroup::finding)
+                .toList();
+    }
+
+    /** Returns how many episodes had this finding. Earlier releases counted them by its key. */
+    public long occurrences(FindingGroup group) {
+        return group.episodes().stream()
+                .flatMap(one -> Stream.of(one.finding.key(), one.finding.run()))
+                .distinct()
+                .mapToLong(name -> occurrences.getOrDefault(name, 0L))
+                .sum();
     }
 
     public long episodes() {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,7 +50,7 @@ record Shards(List<Invocation> latest) {
         return shard.matches("\\d+/\\d{1,6}") ? Integer.parseInt(shard.substring(shard.indexOf('/') + 1)) : 0;
     }
 
-    Entry.End outcome() {
+    Entry.End outcome(SearchRecord all) {
         if (latest.size() == 1) {
             return latest.get(0).own().outcome();
         }
@@ -63,20 +62,11 @@ record Shards(List<Invocation> latest) {
                 + Formats.count(
                         latest.stream().mapToLong(one -> one.own().episodes()).sum(), "episode") + ".";
         String sentence = switch (worst) {
-            case EXPECTED -> "Nothing was found" + in;
-            case VIOLATED -> Formats.count(findings().size(), "finding") + in;
+            case EXPECTED, VIOLATED -> all.found() + in;
             case FAILED -> "The testbed of a shard failed.";
             case UNKNOWN -> "Too little was tested in a shard.";
         };
         return new Entry.End(worst, sentence);
-    }
-
-    /** Their keys. */
-    Set<String> findings() {
-        return latest.stream()
-                .flatMap(one -> one.own().findings().stream())
-                .map(located -> located.finding().key())
-                .collect(Collectors.toSet());
     }
 
     /** The outcome of each, if there are several. */

@@ -1,22 +1,31 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Clause;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Episodes whose cluster did not recover on an overloaded machine. They are no findings, but the load may hide one, so
- * the first few are kept. It belongs to one thread.
+ * Episodes that are no findings, but may hide one: those with a warning, and those whose cluster did not recover on an
+ * overloaded machine. The first few are reported. It belongs to one thread.
  */
 final class Suspects {
     private static final int MAX_KEPT = 3;
+    private static final int MAX_WARNINGS = 5;
 
     private final List<String> lines = new ArrayList<>();
+    private final Set<String> warned = new HashSet<>();
     private int kept;
 
     static boolean isSuspect(List<Clause> untested) {
@@ -31,6 +40,17 @@ final class Suspects {
             lines.add("  The cluster of " + target.getFileName()
                     + " did not recover, but the machine was overloaded. Run it on an idle one:");
             lines.add("    " + ReplayLine.of(new RunDirectory(target).scenario(), target));
+        }
+    }
+
+    /** Tells the warnings that differ in more than their numbers. */
+    void warn(long number, RunResult result, Consumer<String> told) {
+        for (ModeResult mode : result.modes()) {
+            for (String warning : mode.details().getOrDefault(Judge.WARNINGS, List.of())) {
+                if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {
+                    told.accept("warning  episode " + number + ": " + AnomalyText.plain(warning));
+                }
+            }
         }
     }
 

@@ -68,7 +68,7 @@ final class Symptoms {
                 .orElse(null);
     }
 
-    void add(FailureKind finding, List<FailureKind> symptoms) {
-        symptoms.forEach(kind -> findings.putIfAbsent(kind.key(), finding.key()));
+    void add(String finding, List<String> symptoms) {
+        symptoms.forEach(key -> findings.putIfAbsent(key, finding));
     }
 }

@@ -36,6 +36,12 @@ final class EntryTest {
     }
 
     @Test
+    void diskFaultsAreShownInWords() {
+        assertEquals("cut the power of all nodes", FaultText.step("0s +1ms unsync-drop all"));
+        assertEquals("at 1.0 s: fail one disk operation of that node", FaultText.words("at 1.0 s: disk-error it once"));
+    }
+
+    @Test
     void aLongPlanShowsTheNearestFaults() throws IOException {
         Entry.Reproduction many = read("\"plan\":[\"a\",\"b\"],\"failed\":1,\"nearest\":[\"b\"]");
         assertEquals(List.of("b"), many.shown());

@@ -1,7 +1,8 @@
 package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Cause;
@@ -22,6 +23,7 @@ import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -30,22 +32,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FindingsTest {
     private static final FailureKind KIND =
             new FailureKind(FailureKind.Category.ANOMALY, "consistent/order", "a violation", "consistent");
+    private static final ReplayTime NO_TIME = new ReplayTime(Duration.ZERO, false);
+    private static final String KNOWN = "old: {reason: reported, symptoms: [consistent/order], faults: [kill]}";
+
+    private int episodes;
 
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {
         List<String> told = new ArrayList<>();
         try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
-            Findings findings = new Findings(directory, withoutClusters(), told::add);
+            Findings findings = new Findings(directory, withoutClusters(), KnownFindings.NONE, told::add);
             RunResult episode = violated(Files.createDirectory(directory.work().resolve("episode")));
 
-            Entry.Finding finding = findings.keep(episode, 7, KIND, List.of(KIND), Duration.ZERO);
+            Entry.Finding finding = add(findings, directory, KnownFindings.NONE, episode, List.of(KIND), "kill")
+                    .finding();
             directory.add(Entry.of(
                     findings.reproduce(finding, KIND, List.of(), new ReplayTime(Duration.ofSeconds(1), false), 1)));
 
@@ -53,11 +64,12 @@ final class FindingsTest {
             assertEquals(Conclusion.VIOLATED, journal.conclusion());
             assertEquals(finding, journal.findings().iterator().next().finding());
             assertEquals(List.of("0s +1s kill n1"), finding.reproduction().plan());
-            assertTrue(Files.isDirectory(directory.kept(7)));
-            assertNull(findings.unexplained(List.of(KIND)));
+            assertTrue(Files.isDirectory(directory.kept(1)));
+            assertFalse(add(findings, directory, KnownFindings.NONE, episode, List.of(KIND), "kill")
+                    .isNew());
         }
         assertEquals(
-                List.of("report   incomplete for episode 7", "replay   impossible"),
+                List.of("report   incomplete for episode 1", "replay   impossible"),
                 told.stream().map(line -> line.substring(0, line.indexOf(':'))).toList());
     }
 
@@ -77,8 +89,12 @@ final class FindingsTest {
                         new RunEvents(List.of(), List.of(), Set.of()),
                         new CrashRecord(List.of(), List.of()),
                         null,
-                        "",
+                        null,
+                        List.of(),
                         null);
+        assertEquals(
+                List.of(new Entry.Outcome("u", "unknown", "A read was stale."), new Entry.Outcome("p", "expected", "")),
+                Objects.requireNonNull(entry.results()).workloads());
         assertEquals(List.of("p"), entry.tested());
     }
 
@@ -96,12 +112,182 @@ final class FindingsTest {
         try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
             List<String> told = new ArrayList<>();
             EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
-            new Findings(directory, withoutClusters(), told::add).keepBeside(judged.otherFailures(), 7);
+            new Findings(directory, withoutClusters(), KnownFindings.NONE, told::add)
+                    .add(judged, new Triage(List.of(), KnownFindings.NONE, List.of()), Duration.ZERO, NO_TIME);
 
-            Path kept = Path.of(directory.kept(7) + "-2");
-            assertEquals(List.of("also     linearizability violation in second reads: " + kept), told);
+            Path kept = Path.of(directory.kept(1) + "-2");
+            assertEquals(
+                    List.of("also     linearizability violation in second reads: " + kept),
+                    told.stream().filter(line -> line.startsWith("also")).toList());
             assertTrue(Files.exists(kept.resolve("verdict.json")));
         }
+    }
+
+    @Test
+    void theDataGoesToTheWorkloadThatSpeaksForTheEpisode(@TempDir Path out) throws Exception {
+        EpisodeResult judged = judged(violatedIn("known", out), violatedIn("fresh", out));
+        Files.createDirectories(out.resolve("known/nodes/n1/data"));
+        Files.createDirectories(out.resolve("fresh/nodes/n1"));
+        judged.gatherClusterFiles();
+        assertTrue(Files.exists(out.resolve("fresh/nodes/n1/data")));
+    }
+
+    @Test
+    void findingsDifferByTheFaultsThatTheyNeedAndStayFew(@TempDir Path out) throws Exception {
+        SearchRecord search = search(
+                out,
+                "",
+                List.of(KIND),
+                "delay kill",
+                "pause",
+                "clock",
+                "power",
+                "loss",
+                "kill",
+                "kill loss",
+                "kill power",
+                "kill raft");
+        assertEquals(
+                Set.of(List.of("kill"), List.of("pause"), List.of("clock")),
+                search.newFindings().stream().map(Entry.Finding::faults).collect(Collectors.toSet()));
+        assertEquals(
+                5,
+                search.groups().stream()
+                        .mapToInt(group -> group.episodes().size())
+                        .sum());
+    }
+
+    @Test
+    void aKnownFindingCoversNoOtherFaultSymptomOrLog(@TempDir Path out) throws Exception {
+        SearchRecord same = search(out.resolve("a"), KNOWN, List.of(KIND), "kill", "delay kill");
+        assertEquals(1, same.knownLines().size());
+        assertEquals(Conclusion.UNKNOWN, same.conclusion(), "no episode has passed");
+        assertTrue(FindingText.junit(same).contains("<skipped message=\"Known: reported\""));
+
+        assertEquals(
+                "1 new finding in 0 episodes.",
+                search(out.resolve("b"), KNOWN, List.of(KIND), "kill", "pause").sentence());
+        assertEquals(
+                Conclusion.VIOLATED,
+                search(out.resolve("c"), KNOWN, List.of(FailureKind.LOST_WRITES, KIND), "kill")
+                        .conclusion());
+        SearchRecord other = search(out.resolve("d"), KNOWN.replace("}", ", log: gap}"), List.of(KIND), "kill");
+        assertEquals(Conclusion.VIOLATED, other.conclusion());
+        assertEquals(List.of(new SearchRecord.Unseen("old", "reported", false)), other.unseen());
+        assertEquals(
+                List.of(),
+                search(out.resolve("e"), KNOWN.replace("}", ", log: défaut}"), List.of(KIND), "kill")
+                        .newFindings());
+
+        SearchRecord merged = SearchRecord.read(List.of(out.resolve("a/search-store"), out.resolve("d/search-store")));
+        assertEquals("1 new finding in 0 episodes.", merged.sentence());
+        assertEquals(List.of(), merged.unseen());
+    }
+
+    @Test
+    void shrinkingShowsThatAnEpisodeOnlyLookedKnown(@TempDir Path out) throws Exception {
+        Entry.Finding kept =
+                search(out, KNOWN, List.of(KIND), "kill pause").groups().get(0).finding();
+        try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
+            Findings findings = new Findings(directory, withoutClusters(), known(out, KNOWN), line -> {});
+            assertEquals(
+                    "old",
+                    findings.record(kept.replayed(failing(3, "kill"), true, true))
+                            .known());
+            assertEquals(
+                    "old",
+                    findings.record(kept.replayed(failing(0, "pause"), false, false))
+                            .known());
+            assertEquals(
+                    "",
+                    findings.record(kept.replayed(failing(3, "pause"), true, false))
+                            .known());
+            assertEquals(
+                    "",
+                    findings.record(kept.replayed(failing(3, "kill", "pause"), true, true))
+                            .known());
+        }
+    }
+
+    @Test
+    void theStoresTextStaysTextAndItsEntryAcceptsIt(@TempDir Path out) throws Exception {
+        String text = "`<b>` \"a\\b\" ]]> #: \u0085 😀\n# x";
+        List<FailureKind> crash =
+                List.of(new FailureKind(FailureKind.Category.CRASH_LINE, "crash/" + text, text, null));
+        SearchRecord search = search(out, "", crash, "kill");
+        Path run = search.findings().get(0).run();
+        assertFalse(FindingText.junit(search).contains("<b>"));
+        assertTrue(Files.readString(run.resolve("summary.md")).matches("# `[^`\n]*`\n\n( {4}.*\n)+"));
+
+        String entry = Files.readString(run.resolve("known.yaml")).replace("reason: \"\"", "reason: reported");
+        assertEquals(
+                List.of(true),
+                search(out, entry, crash, "kill").groups().stream()
+                        .map(FindingGroup::isKnown)
+                        .toList());
+    }
+
+    @Test
+    void aMistakeInTheKnownFindingsNamesItsLine(@TempDir Path out) {
+        Map.of(
+                        "reported",
+                        "''",
+                        "kill",
+                        "kil",
+                        "consistent/order",
+                        "",
+                        "faults",
+                        "fault",
+                        "}",
+                        ", scenario: gone.yaml}")
+                .forEach((right, wrong) -> {
+                    Exception mistake = assertThrows(
+                            FileMistakeException.class, () -> known(out, "\n" + KNOWN.replace(right, wrong)));
+                    assertTrue(mistake.toString().contains("known.yaml:2:"), mistake::toString);
+                });
+    }
+
+    private static Entry.Reproduction failing(int times, String... verbs) {
+        List<String> plan =
+                Stream.of(verbs).map(verb -> "0s +1s " + verb + " n1").toList();
+        return new Entry.Reproduction("", plan, "", 3, times, false, List.of());
+    }
+
+    private static KnownFindings known(Path out, String text) throws IOException {
+        return KnownFindings.read(Files.writeString(Files.createDirectories(out).resolve("known.yaml"), text));
+    }
+
+    /** Each of {@code faults} has the kinds of fault of one failed episode. */
+    private SearchRecord search(Path out, String file, List<FailureKind> symptoms, String... faults)
+            throws IOException {
+        KnownFindings known = known(out, file);
+        try (SearchDirectory directory =
+                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", known))) {
+            Findings findings = new Findings(directory, withoutClusters(), known, line -> {});
+            for (String kinds : faults) {
+                Path run = directory.work().resolve("episode");
+                Files.writeString(
+                        Files.createDirectories(run.resolve("nodes/n1")).resolve("node.log"), "un défaut");
+                add(findings, directory, known, violated(run), symptoms, kinds);
+            }
+            directory.end();
+            return directory.all();
+        }
+    }
+
+    private Findings.Found add(
+            Findings findings,
+            SearchDirectory directory,
+            KnownFindings known,
+            RunResult run,
+            List<FailureKind> symptoms,
+            String kinds)
+            throws IOException {
+        List<String> faults = List.of(kinds.split(" "));
+        EpisodeResult judged =
+                new EpisodeResult(PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms);
+        Triage triage = new Triage(directory.own().groups(), known.applyingTo(faults, run.directory()), faults);
+        return findings.add(judged, triage, Duration.ZERO, NO_TIME);
     }
 
     /** Each workload is named after its directory. */

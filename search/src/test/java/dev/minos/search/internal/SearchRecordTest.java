@@ -37,6 +37,7 @@ final class SearchRecordTest {
                     List.of(),
                     List.of(),
                     null,
+                    null,
                     null);
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -69,6 +70,7 @@ final class SearchRecordTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                null,
                 null,
                 null);
         for (int i = 0; i < times; i++) {
@@ -104,6 +106,7 @@ final class SearchRecordTest {
                             none,
                             none,
                             time,
+                            null,
                             null)),
                     Path.of(""));
         }

@@ -53,7 +53,7 @@ final class ShardsTest {
         search("a", "1/1", VIOLATED);
         String page = Files.readString(SearchPage.write(read(search("a", "1/1", EXPECTED)), out.resolve("page.html")));
         assertTrue(page.contains("class=\"verdict verdict-expected\""));
-        assertTrue(page.contains("not seen again by the latest search: a bug."));
+        assertTrue(page.contains("Not retried: a bug ("));
     }
 
     @Test

@@ -39,20 +39,20 @@ final class SymptomsTest {
 
     @Test
     void lostWritesAndTheirStaleReadsAreOneFindingInEitherOrder() {
-        seen.add(LOST, List.of(LOST, ORDER));
+        seen.add(LOST.key(), List.of(LOST.key(), ORDER.key()));
         assertNull(seen.unexplained(List.of(ORDER)));
         assertEquals(LOST.key(), seen.findingOf(List.of(ORDER)));
 
         Symptoms reversed = new Symptoms();
-        reversed.add(ORDER, List.of(ORDER));
+        reversed.add(ORDER.key(), List.of(ORDER.key()));
         assertNull(reversed.unexplained(List.of(LOST, ORDER, STALL)));
         assertEquals(ORDER.key(), reversed.findingOf(List.of(LOST, ORDER)));
     }
 
     @Test
     void aKnownCrashOrStallDoesNotHideWrongData() {
-        seen.add(CRASH, List.of(CRASH));
-        seen.add(STALL, List.of(STALL));
+        seen.add(CRASH.key(), List.of(CRASH.key()));
+        seen.add(STALL.key(), List.of(STALL.key()));
 
         assertEquals(ORDER, seen.unexplained(List.of(ORDER, CRASH)));
         assertEquals(LOST, seen.unexplained(List.of(LOST, STALL)));
@@ -60,7 +60,7 @@ final class SymptomsTest {
 
     @Test
     void aKnownFindingDoesNotHideANewCrash() {
-        seen.add(ORDER, List.of(ORDER, CRASH));
+        seen.add(ORDER.key(), List.of(ORDER.key(), CRASH.key()));
 
         assertNull(seen.unexplained(List.of(CRASH)));
         assertEquals(EXIT, seen.unexplained(List.of(ORDER, EXIT)));

@@ -8,10 +8,12 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** {@code junit.xml}, as CI servers read it: a scenario is a test class, a read mode is a test case. */
 public final class JUnitXml {
@@ -38,30 +40,53 @@ public final class JUnitXml {
         }
         skipped.forEach((name, reason) ->
                 cases.add(new Case(name, "as expected", 0, "skipped", element("skipped", reason, List.of()))));
+        return document(
+                suite,
+                cases,
+                results.stream().mapToLong(run -> run.took().toMillis()).sum());
+    }
+
+    /** A test case that is not a run. It counts as skipped if it has no outcome. */
+    public record Check(String name, @Nullable Conclusion outcome, String message, List<String> details) {}
+
+    public static String ofChecks(String suite, List<Check> checks, long millis) {
+        List<Case> cases = new ArrayList<>();
+        for (Check check : checks) {
+            String problem = check.outcome == null ? "skipped" : problem(check.outcome);
+            String inside = problem.isEmpty()
+                    ? "<system-out>" + text(String.join("\n", check.details)) + "</system-out>"
+                    : element(problem, check.message, "", check.details);
+            cases.add(new Case(suite, check.name, 0, problem, inside));
+        }
+        return document(suite, cases, millis);
+    }
+
+    private static String document(String suite, List<Case> cases, long millis) {
+        List<String> problems = cases.stream().map(Case::problem).toList();
         return String.format(
                         Locale.ROOT,
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>%n<testsuite name=\"%s\" tests=\"%d\" failures=\"%d\""
                                 + " errors=\"%d\" skipped=\"%d\" time=\"%.3f\">%n%s</testsuite>%n",
                         escape(suite),
                         cases.size(),
-                        cases.stream()
-                                .filter(one -> one.problem.equals("failure"))
-                                .count(),
-                        cases.stream()
-                                .filter(one -> one.problem.equals("error"))
-                                .count(),
-                        skipped.size(),
-                        results.stream().mapToLong(run -> run.took().toMillis()).sum() / 1000.0,
+                        Collections.frequency(problems, "failure"),
+                        Collections.frequency(problems, "error"),
+                        Collections.frequency(problems, "skipped"),
+                        millis / 1000.0,
                         cases.stream().map(Case::xml).collect(Collectors.joining()))
                 .replace("\r\n", "\n");
     }
 
-    private static Case ofRun(RunResult result) {
-        String problem = switch (result.conclusion()) {
+    private static String problem(Conclusion conclusion) {
+        return switch (conclusion) {
             case EXPECTED -> "";
             case VIOLATED -> "failure";
             case UNKNOWN, FAILED -> "error";
         };
+    }
+
+    private static Case ofRun(RunResult result) {
+        String problem = problem(result.conclusion());
         String inside = (problem.isEmpty() ? "" : element(problem, result.sentence(), List.of())) + output(result);
         double millis = result.took().toMillis();
         return new Case(result.scenario().name(), "as expected", millis, problem, inside);
@@ -108,8 +133,12 @@ public final class JUnitXml {
     private static String element(String name, String message, List<Anomaly> anomalies) {
         String type =
                 anomalies.isEmpty() ? "" : " type=\"" + escape(anomalies.get(0).name()) + "\"";
+        return element(name, message, type, AnomalyText.unabridged(anomalies));
+    }
+
+    private static String element(String name, String message, String type, List<String> details) {
         List<String> lines = new ArrayList<>(List.of(message));
-        lines.addAll(AnomalyText.unabridged(anomalies));
+        lines.addAll(details);
         return "<" + name + " message=\"" + escape(message) + "\"" + type + ">" + text(String.join("\n", lines)) + "</"
                 + name + ">";
     }

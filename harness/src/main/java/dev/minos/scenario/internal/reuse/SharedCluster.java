@@ -292,7 +292,8 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
         }
     }
 
-    private static void moveMissing(Path from, Path to) throws IOException {
+    /** Moves the files of one tree that the other lacks. */
+    public static void moveMissing(Path from, Path to) throws IOException {
         if (!Files.exists(to, NOFOLLOW_LINKS)) {
             Files.move(from, to);
         } else if (Files.isDirectory(from, NOFOLLOW_LINKS)) {

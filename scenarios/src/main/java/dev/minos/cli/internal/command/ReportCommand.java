@@ -7,6 +7,7 @@ import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.report.ComparisonPage;
 import dev.minos.report.ReportPage;
 import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.FindingText;
 import dev.minos.search.internal.Journal;
 import dev.minos.search.internal.SearchDirectory;
 import dev.minos.search.internal.SearchPage;
@@ -42,8 +43,9 @@ final class ReportCommand extends Subcommand {
 
     @Option(
             names = "--exit-code",
-            description = "For searches: exit as 'minos search' would, with 1 for a finding, 2 if too little was tested"
-                    + " and 3 if the testbed failed.")
+            description =
+                    "For searches: exit as 'minos search' would, with 1 for a new finding, 2 if too little was tested"
+                            + " and 3 if the testbed failed.")
     private boolean exitsWithVerdict;
 
     @Override
@@ -91,8 +93,14 @@ final class ReportCommand extends Subcommand {
                     + String.join(", ", systems) + ". Name the directories of one, such as " + searches.get(0) + ".");
         }
         Path page = searches.size() == 1 ? searches.get(0).resolve("report.html") : run.resolve("merged.html");
+        Files.writeString(
+                page.resolveSibling(searches.size() == 1 ? "junit.xml" : "merged.xml"), FindingText.junit(all));
+        Stream<String> fresh = all.newFindings().stream()
+                .map(one -> "New: " + one.description() + " (" + one.id() + "); needs " + FindingText.needs(one) + ".");
         // Text from a journal must not move the cursor.
-        Stream.concat(Stream.of(all.sentence()), all.remarks().stream().map(line -> "  " + line))
+        Stream.concat(
+                        Stream.of(all.sentence()),
+                        Stream.concat(fresh, all.remarks().stream()).map(line -> "  " + line))
                 .forEach(line -> spec.commandLine().getErr().println(line.replaceAll("\\p{Cntrl}", "?")));
         spec.commandLine().getOut().println(SearchPage.write(all, page));
         return exitsWithVerdict ? all.conclusion().exitCode() : ExitCode.AS_EXPECTED;

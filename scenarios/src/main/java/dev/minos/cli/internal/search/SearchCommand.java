@@ -16,7 +16,9 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.FindingGroup;
 import dev.minos.search.internal.Journal;
+import dev.minos.search.internal.KnownFindings;
 import dev.minos.search.internal.Scope;
 import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchDirectory;
@@ -33,6 +35,7 @@ import dev.minos.testbed.internal.UpgradeOptions;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +73,7 @@ import picocli.CommandLine.Unmatched;
             "  minos search --system store.yaml --faults partition,kill",
             "  minos search --bin ./node.py -w lin-kv",
             "",
-            "Exit codes: 0 nothing found; 1 something found; 2 too little was tested;",
+            "Exit codes: 0 nothing new found; 1 a new finding; 2 too little was tested;",
             "3 the testbed itself failed; 64 wrong usage; 65 unreadable input, or a system",
             "file that does not match its store."
         })
@@ -182,7 +185,19 @@ public final class SearchCommand implements Callable<Integer> {
                     + " memory have room for.")
     private @Nullable Integer jobs;
 
-    @Option(names = "--stop-at-violation", description = "End the search with its first finding.")
+    @Option(
+            names = "--known",
+            paramLabel = "FILE",
+            description = "Known findings, which do not fail the search. Default: none.")
+    private @Nullable Path known;
+
+    @Option(
+            names = "--store-build",
+            paramLabel = "TEXT",
+            description = "The store's version or commit, for the page and the summaries. Default: none.")
+    private String storeBuild = "";
+
+    @Option(names = "--stop-at-violation", description = "End the search with its first new finding.")
     private boolean stopAtViolation;
 
     @Option(
@@ -220,6 +235,10 @@ public final class SearchCommand implements Callable<Integer> {
         if (nodes != null) {
             OptionValues.within("--nodes", nodes, 1, MAX_NODES);
         }
+        if (known != null && !(Files.isRegularFile(known) && Files.isReadable(known))) {
+            throw new UnreadableInputException("There is no readable file " + known + " of known findings.");
+        }
+        KnownFindings accepted = known == null ? KnownFindings.NONE : KnownFindings.read(known);
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         Place place = system(maelstrom);
         Scope.Wish wish = new Scope.Wish(workloads(place, maelstrom), excluded(place), crashPoints);
@@ -240,9 +259,14 @@ public final class SearchCommand implements Callable<Integer> {
                 replays,
                 stopAtViolation,
                 leastJobs,
-                jobs == null && place.isolatesClusters() ? MAX_JOBS : leastJobs);
+                jobs == null && place.isolatesClusters() ? MAX_JOBS : leastJobs,
+                accepted);
         try {
-            return search(settings, place, wish, new Entry.Start(name(), "minos " + command, drawn, shard));
+            return search(
+                    settings,
+                    place,
+                    wish,
+                    new Entry.Start(name(), "minos " + command, drawn, shard, storeBuild, accepted));
         } catch (SearchedSystem.UnfitException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         } catch (Journal.Damaged e) {
@@ -263,6 +287,10 @@ public final class SearchCommand implements Callable<Integer> {
             if (upgradeTo != null || faults.contains("upgrade") || with.contains("upgrade")) {
                 scope.requireUpgrades();
             }
+            // A mistake in a scenario of the user's must not pass as a scenario that this search cannot run.
+            for (Path scenario : settings.known().scenarios().values()) {
+                searched.read(scenario);
+            }
             SearchDirectory directory = new SearchDirectory(out, start);
             terminal.begin(start, scope.entry(), directory.earlier());
             Search search = new Search(settings, searched, scope, directory, terminal);
@@ -273,16 +301,18 @@ public final class SearchCommand implements Callable<Integer> {
                     directory.end();
                 } catch (IOException | RuntimeException e) {
                     directory.fail(e);
-                    if (directory.own().findings().isEmpty()) {
+                    if (directory.own().newFindings().isEmpty()) {
                         directory.writePage();
                         throw e;
                     }
                 }
                 SearchRecord own = directory.own();
                 Path page = directory.writePage();
-                terminal.conclude(own, directory.earlier(), search.suspects(), page);
+                SearchRecord all = directory.all();
+                terminal.conclude(
+                        own, all, search.suspects(), page, known == null ? Path.of("known-findings.yaml") : known);
                 if (json) {
-                    print(own, start, page, line.getOut());
+                    print(own, all, start, page, line.getOut());
                 }
                 interruption.exitCode(own.conclusion().exitCode());
                 return own.conclusion().exitCode();
@@ -290,7 +320,8 @@ public final class SearchCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(SearchRecord own, Entry.Start start, Path page, PrintWriter out) throws IOException {
+    private static void print(SearchRecord own, SearchRecord all, Entry.Start start, Path page, PrintWriter out)
+            throws IOException {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("outcome", own.conclusion().text());
         document.put("sentence", own.sentence());
@@ -300,9 +331,14 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("passed", own.passed());
         document.put("situations", own.situations());
         document.put("neverMet", own.coverage().neverMet());
+        document.put("findings", own.newFindings());
         document.put(
-                "findings",
-                own.findings().stream().map(SearchRecord.Located::finding).toList());
+                "known",
+                own.groups().stream()
+                        .filter(FindingGroup::isKnown)
+                        .map(FindingGroup::finding)
+                        .toList());
+        document.put("unseen", all.unseen());
         out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
         out.flush();
     }

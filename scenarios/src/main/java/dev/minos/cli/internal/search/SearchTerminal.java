@@ -4,8 +4,9 @@ import dev.minos.cli.internal.support.Terminal;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.machine.Machine;
-import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.search.internal.Entry;
+import dev.minos.search.internal.FindingGroup;
+import dev.minos.search.internal.FindingText;
 import dev.minos.search.internal.Scope;
 import dev.minos.search.internal.Search;
 import dev.minos.search.internal.SearchRecord;
@@ -65,7 +66,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         counts = "episodes " + search.episodes() + "  situations "
                 + search.situations().size()
                 + (search.leaderChanges() == 0 ? "" : "  elections " + search.leaderChanges()) + "  findings "
-                + search.findings().size()
+                + search.newFindings().size()
                 + (activity.isEmpty() ? "" : "  " + activity);
     }
 
@@ -91,40 +92,31 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     }
 
     /** Ends the progress line. */
-    synchronized void conclude(SearchRecord own, SearchRecord earlier, List<String> suspects, Path page) {
+    synchronized void conclude(SearchRecord own, SearchRecord all, List<String> suspects, Path page, Path known) {
         counts = "";
         int number = 0;
-        for (SearchRecord.Located located : own.findings()) {
-            Entry.Finding finding = located.finding();
-            long times = own.occurrences(finding);
+        for (FindingGroup group :
+                own.groups().stream().filter(FindingGroup::isNew).toList()) {
+            Entry.Finding finding = group.finding();
+            long times = own.occurrences(group);
             line("");
             line("Finding " + ++number + ": " + finding.description() + " (" + times
                     + (times == 1 ? " episode)" : " episodes)"));
-            line("  " + finding.sentence());
-            finding.counterexample().stream()
-                    .filter(text ->
-                            ViolationText.quoted(text, finding.sentence()).isEmpty())
-                    .forEach(this::line);
-            if (!finding.reproduction().remark().isEmpty()) {
-                line("  faults   " + finding.reproduction().remark());
-            }
-            finding.reproduction().shown().forEach(step -> line("  fault    " + step));
-            line("  replay   " + finding.reproduction().command());
-            line("  rate     " + finding.reproduction().text());
+            FindingText.lines(finding).forEach(this::line);
+            FindingText.nextSteps(group, known).forEach(this::line);
         }
         line("");
         line(own.sentence());
+        own.knownLines().forEach(text -> line("  " + text));
+        all.unseen().forEach(one -> line("  " + one.text()));
         own.neverMet().forEach(pairs -> line("  " + pairs));
         own.reasons().stream()
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
         line("  " + own.faultRate());
         own.crashPoints().forEach(steps -> line("  " + steps));
-        own.neverRan().forEach(faults -> line("  " + faults));
+        all.neverRan().forEach(faults -> line("  " + faults));
         suspects.forEach(this::line);
-        earlier.findings().stream()
-                .filter(old -> own.occurrences(old.finding()) == 0)
-                .forEach(old -> line("  not seen again: " + old.finding().description()));
         line("report   " + page);
     }
 

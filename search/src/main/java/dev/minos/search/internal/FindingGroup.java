@@ -1,0 +1,69 @@
+package dev.minos.search.internal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The kept episodes that count as one finding.
+ *
+ * @param episodes the first has the fewest kinds of fault, and speaks for the others
+ * @param isOutdated whether only invocations that have since been continued saw it
+ */
+public record FindingGroup(List<SearchRecord.Located> episodes, boolean isOutdated) {
+    /** @param kept oldest first */
+    static List<FindingGroup> of(List<SearchRecord.Located> kept, Predicate<SearchRecord.Located> isOutdated) {
+        List<SearchRecord.Located> bestFirst = new ArrayList<>(kept);
+        bestFirst.sort(Comparator.comparing(isOutdated::test)
+                .thenComparing(one -> one.finding().faults().size())
+                .thenComparing(one -> -SearchRecord.rate(one))
+                .thenComparing(one -> isOutdated.test(one) ? -kept.indexOf(one) : 0));
+        List<FindingGroup> groups = new ArrayList<>();
+        for (SearchRecord.Located one : bestFirst) {
+            boolean isOld = isOutdated.test(one);
+            groups.stream()
+                    .filter(group -> group.covers(one.finding(), isOld))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            group -> group.episodes.add(one),
+                            () -> groups.add(new FindingGroup(new ArrayList<>(List.of(one)), isOld)));
+        }
+        groups.sort(Comparator.comparing(FindingGroup::isOutdated)
+                .thenComparing(FindingGroup::isKnown)
+                .thenComparing(FindingGroup::firstMillis));
+        return groups;
+    }
+
+    private boolean covers(Entry.Finding other, boolean isOld) {
+        Entry.Finding own = finding();
+        boolean isSameEntry = own.known().equals(other.known());
+        boolean isAlike = own.key().equals(other.key()) && other.mayNeedOnly(own.faults());
+        // An earlier finding may have been accepted since, or have recurred with another of its symptoms.
+        boolean recurs = isOld
+                && !isOutdated
+                && !Collections.disjoint(own.symptoms(), other.symptoms())
+                && (other.mayNeedOnly(own.faults()) || own.mayNeedOnly(other.faults()));
+        return (isSameEntry && isKnown()) || ((isSameEntry || isOld) && isAlike) || recurs;
+    }
+
+    public Entry.Finding finding() {
+        return episodes.get(0).finding();
+    }
+
+    public boolean isKnown() {
+        return !finding().known().isEmpty();
+    }
+
+    public boolean isNew() {
+        return !isOutdated && !isKnown();
+    }
+
+    long firstMillis() {
+        return episodes.stream()
+                .mapToLong(one -> one.finding().afterMillis())
+                .min()
+                .orElseThrow();
+    }
+}
