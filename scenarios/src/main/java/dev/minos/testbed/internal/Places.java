@@ -91,6 +91,11 @@ public final class Places {
                         Files.exists(run.systemClass())
                                 ? Files.readString(run.systemClass()).strip()
                                 : MINOS);
+        return ofRun(run, usual, files, nodes);
+    }
+
+    /** The same with another store. */
+    public static Place ofRun(RunDirectory run, Place usual, List<Path> files, List<String> nodes) throws IOException {
         Place place = on(usual, Files.exists(run.hosts()) ? run.hosts() : null);
         if (!files.isEmpty() || !Files.exists(run.compose())) {
             return in(place, files, nodes);

@@ -9,6 +9,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.result.ClusterAge;
 import dev.minos.system.SystemUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class WarmCluster implements AutoCloseable {
 
     private List<Fault> expected = List.of();
     private List<Scenario> earlier = List.of();
+    private ClusterAge age = ClusterAge.FRESH;
     private int started;
     private boolean isSuspect;
     private Predicate<Duration> isOverBudget = running -> false;
@@ -105,6 +107,11 @@ public final class WarmCluster implements AutoCloseable {
             List<RunResult> results = run.run(beside);
             phaseMillis = run.state().phaseMillis();
             shared.ended(results);
+            ClusterAge before = age;
+            for (RunResult result : results) {
+                before.write(result.directory());
+                age = age.after(result.directory());
+            }
             return results;
         } finally {
             current = null;
@@ -183,6 +190,7 @@ public final class WarmCluster implements AutoCloseable {
                 .filter(fault -> !fault.needs().isEmpty())
                 .toList();
         started++;
+        age = ClusterAge.FRESH;
         cluster = new SharedCluster(new Equipping(setup.systems(), kept), home);
         return cluster;
     }

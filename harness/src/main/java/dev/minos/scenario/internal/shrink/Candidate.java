@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
  *
  * @param tail how long the clients go on after the last fault, since some failures show late. In an adaptive plan
  *     the triggers use it up, and zero means that the run ends with the last step
+ * @param age how much longer the warm-up lasts; see {@link Aging}
  */
-record Candidate(Plan plan, Duration tail) {
+record Candidate(Plan plan, Duration tail, Duration age) {
     static final Candidate NO_FAULT = new Candidate(Plan.of(), Duration.ofSeconds(5));
     /** A longer plan is too long to read, and to try fault by fault. */
     static final int FEW = 6;
@@ -27,6 +28,10 @@ record Candidate(Plan plan, Duration tail) {
     private static final long GRAIN_MILLIS = 100;
     private static final Set<Trigger.Event> AFTER_A_FAULT =
             Set.of(Trigger.Event.ELECTION, Trigger.Event.NEW_LEADER, Trigger.Event.RESTART, Trigger.Event.CATCH_UP);
+
+    Candidate(Plan plan, Duration tail) {
+        this(plan, tail, Duration.ZERO);
+    }
 
     int size() {
         return plan.steps().size();
@@ -57,13 +62,14 @@ record Candidate(Plan plan, Duration tail) {
         PrimitiveIterator.OfInt positions = IntStream.range(0, size()).iterator();
         Plan fewer = plan.retain(step -> position.test(positions.nextInt()));
         Duration rest = time().minus(fewer.length());
-        return new Candidate(fewer, rest.isNegative() || (endsWithPlan() && fewer.isAdaptive()) ? Duration.ZERO : rest);
+        return new Candidate(
+                fewer, rest.isNegative() || (endsWithPlan() && fewer.isAdaptive()) ? Duration.ZERO : rest, age);
     }
 
     Candidate with(int position, Plan.Step step) {
         List<Plan.Step> steps = new ArrayList<>(plan.steps());
         steps.set(position, step);
-        return new Candidate(new Plan(steps), tail);
+        return new Candidate(new Plan(steps), tail, age);
     }
 
     /** Without long times in which no fault is active. Faults that overlap still do. */
@@ -96,7 +102,22 @@ record Candidate(Plan plan, Duration tail) {
     /** Three rounds of these faults, which fail more often than one if a failure takes luck. */
     Candidate repeated() {
         Duration round = plan.length().plus(LONGEST_PAUSE);
-        return new Candidate(plan.and(plan.after(round)).and(plan.after(round.multipliedBy(2))), tail);
+        return new Candidate(plan.and(plan.after(round)).and(plan.after(round.multipliedBy(2))), tail, age);
+    }
+
+    /** Returns these faults once the others are over. Several chains cannot all wait for that, so they stay as they are. */
+    Candidate after(Plan first) {
+        if (first.steps().isEmpty()
+                || plan.steps().stream()
+                                .filter(step -> step.start() == Plan.Start.AT)
+                                .count()
+                        != 1) {
+            return this;
+        }
+        List<String> lines = new ArrayList<>(plan.after(LEAD_IN).lines());
+        lines.set(0, "then " + lines.get(0));
+        lines.addAll(0, first.lines());
+        return new Candidate(Plan.parse(lines), Duration.ZERO, age);
     }
 
     /** With recorded times rounded. Written ones stay, since a few milliseconds may matter. */
@@ -105,7 +126,8 @@ record Candidate(Plan plan, Duration tail) {
                 new Plan(plan.steps().stream()
                         .map(step -> step.withTimes(readable(step.at()), readable(step.hold())))
                         .toList()),
-                rounded(tail));
+                rounded(tail),
+                age);
     }
 
     private static Duration readable(Duration time) {

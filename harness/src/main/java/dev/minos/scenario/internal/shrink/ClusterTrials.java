@@ -149,7 +149,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
     private RunResult trial(Candidate candidate, Scenario scenario, Path directory)
             throws IOException, InterruptedException, CannotInjectException {
         WarmCluster used = cluster;
-        Duration planned = candidate.time().plus(Originals.waits(candidate.plan()));
+        Duration planned = candidate.time().plus(candidate.age()).plus(Originals.waits(candidate.plan()));
         CompletableFuture<Void> ended = new CompletableFuture<>();
         if (overhead != null && sought.isWrongData()) {
             long limitNanos =

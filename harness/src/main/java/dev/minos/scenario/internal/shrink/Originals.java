@@ -22,12 +22,14 @@ import java.util.stream.Stream;
 /**
  * A failed run, ready to be run again.
  *
- * @param forms its faults up to the violation: by role, as recorded, and after those of earlier episodes; without
+ * @param forms its faults up to the violation: by role, aged, as recorded, and after those of earlier episodes; without
  *     repetitions
+ * @param likeliest the form to offer while no replay has failed
  * @param suspects see {@link Reduction#guess}
  * @param nearest see {@link Onset#nearest}
  */
-record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspects, List<String> nearest) {
+record Originals(
+        Scenario scenario, long seed, List<Candidate> forms, Candidate likeliest, int suspects, List<String> nearest) {
     /** Older episodes are left out, or one replay would use up any budget. */
     private static final Duration LONGEST_PRELUDE = Duration.ofSeconds(40);
 
@@ -43,6 +45,7 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
                 replay,
                 seed,
                 List.of(faults(replay).readable()),
+                faults(replay).readable(),
                 replay.plan().steps().size(),
                 List.of());
     }
@@ -60,10 +63,9 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
                     onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
             alone = new Candidate(alone.plan(), MARGIN.plusNanos(Math.max(0, idleNanos)));
         }
-        Set<Candidate> forms = new LinkedHashSet<>();
-        if (hasLeader) {
-            forms.add(new Candidate(roles.in(alone.plan()), alone.tail()).readable());
-        }
+        Candidate plain = (hasLeader ? new Candidate(roles.in(alone.plan()), alone.tail()) : alone).readable();
+        Candidate aged = Aging.of(run, plain);
+        Set<Candidate> forms = new LinkedHashSet<>(List.of(plain, aged));
         forms.add(alone.readable());
         forms.add(after(earlier, alone).readable());
         int suspects = (int) starts.stream().filter(onset::isUpToWrite).count();
@@ -74,10 +76,10 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
                 stop != null && stop.nanos() <= RunInfo.read(run.path()).endedNanos()
                         ? recorded.scenario()
                         : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
-        return new Originals(scenario, recorded.seed(), List.copyOf(forms), suspects, onset.nearest());
+        return new Originals(scenario, recorded.seed(), List.copyOf(forms), aged, suspects, onset.nearest());
     }
 
-    private static Candidate faults(Scenario scenario) {
+    static Candidate faults(Scenario scenario) {
         Duration tail = scenario.timing().time().minus(scenario.plan().length());
         return new Candidate(scenario.plan(), tail.isNegative() ? Duration.ZERO : tail);
     }
@@ -118,7 +120,7 @@ record Originals(Scenario scenario, long seed, List<Candidate> forms, int suspec
             draft.name = name;
             draft.plan = candidate.plan();
             draft.timing = new Timing(
-                    timing.warmUp(),
+                    timing.warmUp().plus(candidate.age()),
                     time,
                     timing.quiet(),
                     timing.recoverWithin(),

@@ -1,5 +1,9 @@
 package dev.minos.scenario.internal.shrink;
 
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.result.RunVerdict;
+
 /**
  * How often replays of a scenario on fresh clusters failed.
  *
@@ -8,6 +12,11 @@ package dev.minos.scenario.internal.shrink;
  */
 public record Rate(int failed, int otherwise, int replays) {
     static final Rate NONE = new Rate(0, 0, 0);
+
+    /** A run that was interrupted, or that the testbed could not make, says nothing about a failure. */
+    public static boolean counts(RunVerdict run) {
+        return run.cause() != Cause.INTERRUPTED && run.conclusion() != Conclusion.FAILED;
+    }
 
     /** Such as {@code reproduced in 2 of 3 replays}. */
     public String text() {

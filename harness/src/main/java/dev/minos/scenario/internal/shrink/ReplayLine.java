@@ -26,12 +26,20 @@ public final class ReplayLine {
      *     command refers to the files in it
      */
     public static String of(Path scenarioFile, Path run) throws IOException {
-        return of(scenarioFile, new RunDirectory(run), System.getenv(CLASS_PATH));
+        return on(null, scenarioFile, new RunDirectory(run));
     }
 
-    static String of(Path scenarioFile, RunDirectory run, @Nullable String classPath) throws IOException {
+    /** The same on another system, unless that is null. */
+    public static String on(@Nullable String system, Path scenarioFile, RunDirectory run) throws IOException {
+        return of(scenarioFile, run, system, System.getenv(CLASS_PATH));
+    }
+
+    static String of(Path scenarioFile, RunDirectory run, @Nullable String system, @Nullable String classPath)
+            throws IOException {
         List<String> words = new ArrayList<>(List.of("minos", "run", path(scenarioFile)));
-        if (Files.exists(run.system())) {
+        if (system != null) {
+            words.addAll(List.of("--system", path(Path.of(system))));
+        } else if (Files.exists(run.system())) {
             words.addAll(List.of("--system", path(run.system())));
         } else if (Files.exists(run.systemClass())) {
             words.addAll(List.of("--system", Files.readString(run.systemClass()).strip()));

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
@@ -99,10 +100,23 @@ public final class Reproducer {
         return new Reproducer(Originals.of(new RunDirectory(run), kind, hasLeader, earlier), Sought.of(kind), place);
     }
 
+    /** Returns the replay of a run, with what a fresh cluster needs to be as old as the run's was. */
+    public static Replay aged(RunDirectory run) throws IOException {
+        Replay replay = Replay.of(run);
+        Candidate faults = Originals.faults(replay.scenario());
+        Candidate aged = Aging.of(run, faults);
+        Scenario scenario = aged.equals(faults)
+                ? replay.scenario()
+                : Originals.of(replay.scenario(), replay.seed())
+                        .with(replay.scenario().name(), aged);
+        return new Replay(
+                scenario, replay.unbroken(), replay.seed(), replay.packets(), replay.verdicts(), replay.outcome());
+    }
+
     /** The run up to its violation, not yet replayed. */
     public Reproduction original() {
         return new Reproduction(
-                scenario(originals.scenario().name(), originals.forms().get(0)), Rate.NONE, false, false, false);
+                scenario(originals.scenario().name(), originals.likeliest()), Rate.NONE, false, false, false);
     }
 
     /** The faults that were active at or just before the violation, a line each. */
@@ -155,7 +169,11 @@ public final class Reproducer {
             Shrinking shrinking = new Shrinking(trials, budget.replays(), budget.candidates());
             Shrinking.Result result = work.on(shrinking, originals.forms());
             return new Reproduction(
-                    scenario(name, result.candidate()),
+                    scenario(
+                            name,
+                            result.isReproduced() || result.rate().replays() > 0
+                                    ? result.candidate()
+                                    : originals.likeliest()),
                     result.rate(),
                     result.minimal(),
                     result.isReproduced(),

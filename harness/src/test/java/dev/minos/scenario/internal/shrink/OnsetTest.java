@@ -3,7 +3,9 @@ package dev.minos.scenario.internal.shrink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.result.ClusterAge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Times are in seconds of the run, whose fault phase begins at 0. */
 final class OnsetTest {
@@ -85,6 +89,33 @@ final class OnsetTest {
             Files.writeString(run.resolve("scenario.yaml"), line, StandardOpenOption.APPEND);
             Originals originals = Originals.of(new RunDirectory(run), kind, false, List.of());
             assertEquals(Set.of(), Sought.of(kind).only(originals.scenario()).stopAt());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, snapshot, 0, false", "300, log, 6, false", "300, snapshot, 6, true", "9000, other, 20, false"})
+    void aReplayMakesUpForTheAgeOfItsCluster(int writes, String damaged, int seconds, boolean waits)
+            throws IOException {
+        Files.writeString(run.resolve("faults.jsonl"), """
+                {"time":1,"id":1,"phase":"installed","fault":"unsync-drop n1","intent":"unsync-drop n1","nodes":["n1"],"evidence":{"n1":"lost 1 page, in '%s'"}}
+                """.formatted(damaged));
+        read(3, 4, 2, "0s +1s unsync-drop n1", "then 9s +1s pause n1");
+        Path verdict = run.resolve("verdict.json");
+        Files.writeString(
+                verdict,
+                "{\"reached\":{\"counts\":{\"write\":100}},"
+                        + Files.readString(verdict).substring(1));
+        Files.writeString(run.resolve("run.json"), "{\"seed\":1,\"ended\":2000000000}");
+        Files.writeString(run.resolve("file-steps.json"), "{\"write log following start\":{\"count\":9}}");
+        new ClusterAge(writes, List.of("rename log", "rename snapshot")).write(run);
+
+        Originals originals =
+                Originals.of(new RunDirectory(run), FailureKind.shownBy(run).get(0), false, List.of());
+        for (Scenario aged : List.of(
+                originals.with("a", originals.likeliest()),
+                Reproducer.aged(new RunDirectory(run)).scenario())) {
+            assertEquals(seconds, aged.timing().warmUp().toSeconds());
+            assertEquals(waits, aged.plan().lines().get(0).contains("on file rename snapshot after 200ms"));
         }
     }
 

@@ -181,7 +181,8 @@ final class ShrinkingTest {
         Files.writeString(run.systemClass(), "a.B$C\n");
         assertEquals(
                 "MINOS_CLASSPATH='lib/*' minos run 'my runs/a.yaml' --system 'a.B$C'",
-                ReplayLine.of(Path.of("my runs/a.yaml"), run, "lib/*"));
+                ReplayLine.of(Path.of("my runs/a.yaml"), run, null, "lib/*"));
+        assertTrue(ReplayLine.on("my fix.yaml", Path.of("a.yaml"), run).contains(" --system 'my fix.yaml'"));
     }
 
     @Test
@@ -189,7 +190,8 @@ final class ShrinkingTest {
         RunDirectory run = new RunDirectory(directory);
         Files.writeString(run.compose(), "--compose=/c.yaml\n");
         assertEquals(
-                "minos run a.yaml --system minos '--compose=/c.yaml'", ReplayLine.of(Path.of("a.yaml"), run, null));
+                "minos run a.yaml --system minos '--compose=/c.yaml'",
+                ReplayLine.of(Path.of("a.yaml"), run, null, null));
     }
 
     private static List<FailureKind> kinds(String... sentences) {

@@ -4,16 +4,15 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Subcommand;
-import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
-import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -51,6 +50,9 @@ public final class ReplayCommand extends Subcommand {
     private @Nullable Path before;
 
     @Mixin
+    private NamedRun named = new NamedRun();
+
+    @Mixin
     private OutOption out = new OutOption();
 
     @Mixin
@@ -65,10 +67,11 @@ public final class ReplayCommand extends Subcommand {
                     + " took effect, so there is nothing to replay; to try again: minos run "
                     + new RunDirectory(run).scenario());
         }
-        Place place = Places.ofRun(new RunDirectory(run), compose.files(), compose.nodes());
+        Place place = named.place(new RunDirectory(run), compose);
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
             return Relaunch.call(spec);
         }
+        named.noteChange(new RunDirectory(run), spec.commandLine().getErr());
         // Either may be runs/latest, which is about to move.
         Path original = pinned(run);
         Path baseline = before == null ? original : pinned(before);
@@ -90,10 +93,14 @@ public final class ReplayCommand extends Subcommand {
     private void conclude(Replay replay, Path original, Path baseline, List<RunResult> begun) {
         PrintWriter terminal = spec.commandLine().getOut();
         List<RunResult> results = begun.stream()
-                .filter(result -> result.cause() != Cause.INTERRUPTED)
+                .filter(result -> Rate.counts(RunVerdict.of(result)))
                 // A replay that this machine could not start says nothing about the failure.
                 .filter(result -> result.conclusion() != Conclusion.UNKNOWN || Replay.isRun(result.directory()))
                 .toList();
+        if (results.size() < begun.size()) {
+            terminal.println("Not counted: " + (begun.size() - results.size()) + " of " + begun.size()
+                    + " replays did not run to the end.");
+        }
         if (results.isEmpty()) {
             return;
         }
@@ -104,9 +111,11 @@ public final class ReplayCommand extends Subcommand {
         Path replays = Objects.requireNonNull(results.get(0).directory().getParent());
         Rate rate = new Rate(NextSteps.failed(results).size(), 0, results.size());
         if (rate.failed() > 0) {
+            String system = named.system();
             terminal.println(rate.advice() + " After the fix, run:");
             terminal.println("confirm  " + new NextSteps(terminal, out.path()).command("replay", original) + " --times "
-                    + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays));
+                    + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays)
+                    + (system == null ? "" : " --system " + ReplayLine.word(Path.of(system))));
         } else if (results.stream().anyMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
             if (before == null) {
                 terminal.println(

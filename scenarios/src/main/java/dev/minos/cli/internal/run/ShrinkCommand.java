@@ -20,7 +20,6 @@ import dev.minos.scenario.internal.shrink.Reproduction;
 import dev.minos.testbed.internal.Clusters;
 import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
-import dev.minos.testbed.internal.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -66,6 +65,9 @@ public final class ShrinkCommand extends Subcommand {
     private @Nullable String time;
 
     @Mixin
+    private NamedRun named = new NamedRun();
+
+    @Mixin
     private OutOption out = new OutOption();
 
     @Mixin
@@ -85,12 +87,13 @@ public final class ShrinkCommand extends Subcommand {
         if (kinds.isEmpty()) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
-        Place place = Places.ofRun(original, compose.files(), compose.nodes());
+        Place place = named.place(original, compose);
         if (Relaunch.isDue(
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
             return Relaunch.call(spec);
         }
         PrintWriter terminal = spec.commandLine().getErr();
+        named.noteChange(original, terminal);
         int faults = recorded.scenario().plan().steps().size();
         FailureKind kind = kinds.get(0);
         terminal.println(
@@ -127,7 +130,7 @@ public final class ShrinkCommand extends Subcommand {
                     + (time == null ? "." : " or --time."));
             return ExitCode.UNKNOWN;
         }
-        terminal.println("scenario " + ReplayLine.of(result.write(directory.path()), original.path()));
+        terminal.println("scenario " + ReplayLine.on(named.system(), result.write(directory.path()), original));
         terminal.println("rate     " + result.rate().text());
         if (result.failsWithoutFaults()) {
             terminal.println("faults   not needed: it also failed without any fault");
