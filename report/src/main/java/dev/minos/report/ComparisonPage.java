@@ -14,22 +14,25 @@ import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.shrink.Rate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +96,7 @@ public final class ComparisonPage {
         List<String> changes = new ArrayList<>();
         TreeMap<Change.Kind, Integer> counts = new TreeMap<>();
         for (String scenario : scenarios) {
-            Change change = Change.of(verdicts(before, scenario), verdicts(after, scenario));
+            Change change = Change.ofRuns(runs(before, scenario), runs(after, scenario));
             if (change.kind() != Change.Kind.NO_FAILURE) {
                 counts.merge(change.kind(), 1, Integer::sum);
                 changes.add(Formats.visible(scenario, 60) + ": " + change.kind().text + ". " + change.sentence());
@@ -110,9 +113,7 @@ public final class ComparisonPage {
         changes.addAll(notCompared);
         told.accept(heading.toString());
         changes.forEach(change -> told.accept("  " + change));
-        List<Markup> sections = scenarios.stream()
-                .map(scenario -> section(scenario, digest(before, scenario), digest(after, scenario)))
-                .toList();
+        List<Markup> sections = scenarios.stream().map(this::section).toList();
         Markup main = Markup.of(
                 """
                 <a class="skip" href="#verdict">Skip to the verdict</a>
@@ -130,16 +131,18 @@ public final class ComparisonPage {
         return Page.still("Comparison – Minos", main);
     }
 
-    private static List<RunVerdict> verdicts(Map<String, List<Digest>> digests, String scenario) {
-        return digests.getOrDefault(scenario, List.of()).stream()
-                .map(one -> one.run().judgement())
-                .toList();
+    /** Runs that were cut short are left out, unless there is no other. */
+    private static List<Digest> runs(Map<String, List<Digest>> digests, String scenario) {
+        List<Digest> all = digests.getOrDefault(scenario, List.of());
+        List<Digest> counted =
+                all.stream().filter(one -> Rate.counts(one.run().judgement())).toList();
+        return counted.isEmpty() ? all : counted;
     }
 
-    /** The worst run stands for all replays. */
+    /** The worst run gives the verdicts of all replays. */
     private static Digest digest(Map<String, List<Digest>> digests, String scenario) {
         return Collections.max(
-                digests.getOrDefault(scenario, List.of()),
+                runs(digests, scenario),
                 Comparator.comparing(one -> one.run().judgement().conclusion()));
     }
 
@@ -182,36 +185,62 @@ public final class ComparisonPage {
         return changes;
     }
 
-    private static Markup section(String scenario, Digest then, Digest now) {
+    private Markup section(String scenario) {
+        Digest then = digest(before, scenario);
+        Digest now = digest(after, scenario);
+        List<Digest> earlier = runs(before, scenario);
+        List<Digest> later = runs(after, scenario);
         List<Markup> rows = new ArrayList<>();
         for (String kind : now.kinds()) {
             if (then.kinds().contains(kind)) {
-                rows.add(rows(new Side(then, kind), new Side(now, kind)));
+                rows.add(rows(new Side(then, earlier, kind), new Side(now, later, kind)));
             }
         }
         return Markup.of(
                 """
-                <article class="run"><h2>{}</h2>
+                <article class="run"><h2>{}</h2>{}
                 <div class="scroll" tabindex="0" role="group" aria-label="Before and after"><table class="tallies">
                 <thead><tr><th scope="col">operation</th><th scope="col" class="n">before</th><th scope="col" class="n">after</th>
                 <th scope="col" class="n">change</th></tr></thead>{}</table></div>{}{}
                 <h3>Throughput (ops/s)</h3>{}</article>
                 """,
                 Formats.visible(scenario, 80),
+                Markup.when(
+                        earlier.size() + later.size() > 2,
+                        Markup.of(
+                                "<p>The figures cover {} before and {} after, with the range of single runs in brackets."
+                                        + " The verdicts and the chart are those of the worst run.</p>",
+                                Formats.count(earlier.size(), "run"),
+                                Formats.count(later.size(), "run"))),
                 rows,
                 SaturationNote.of(then.run().judgement(), "the run before"),
                 SaturationNote.of(now.run().judgement(), "the run after"),
                 curve(then, now));
     }
 
-    /** One kind of operation in one of the two runs. */
-    private record Side(Digest digest, String kind) {
+    /** One kind of operation in all runs of one side, of which {@code digest} is the worst. */
+    private record Side(Digest digest, List<Digest> runs, String kind) {
+        Stream<ModeFigures> each() {
+            return runs.stream()
+                    .flatMap(one -> Stream.ofNullable(one.run().figures().get(kind)));
+        }
+
         ModeFigures figures() {
-            return Objects.requireNonNull(digest.run().figures().get(kind));
+            return ModeFigures.merge(each().toList());
         }
 
         double rate() {
-            return figures().all().ok() / digest.seconds();
+            return figures().all().ok()
+                    / runs.stream().mapToDouble(Digest::seconds).sum();
+        }
+
+        /** A run without the figure gives a negative number. */
+        String range(ToDoubleFunction<Side> figure) {
+            DoubleSummaryStatistics all = runs.stream()
+                    .mapToDouble(one -> figure.applyAsDouble(new Side(one, List.of(one), kind)))
+                    .filter(value -> value >= 0)
+                    .summaryStatistics();
+            return all.getMin() < all.getMax() ? " (" + decimal(all.getMin()) + "–" + decimal(all.getMax()) + ")" : "";
         }
 
         double millis(double percentile) {
@@ -219,7 +248,7 @@ public final class ComparisonPage {
         }
 
         double silence() {
-            return figures().all().longestGapNanos() / 1e6;
+            return each().mapToLong(one -> one.all().longestGapNanos()).max().orElse(0) / 1e6;
         }
 
         String verdict() {
@@ -249,7 +278,11 @@ public final class ComparisonPage {
                     change((double) then.figures().stale(), (double)
                             now.figures().stale())));
         }
-        rows.add(row("throughput (ops/s)", decimal(then.rate()), decimal(now.rate()), change(then.rate(), now.rate())));
+        rows.add(row(
+                "throughput (ops/s)",
+                decimal(then.rate()) + then.range(Side::rate),
+                decimal(now.rate()) + now.range(Side::rate),
+                change(then.rate(), now.rate())));
         for (Availability.Scope scope : Availability.Scope.values()) {
             rows.add(availability(scope, then, now));
         }
@@ -294,10 +327,16 @@ public final class ComparisonPage {
     private static Markup availability(Availability.Scope scope, Side then, Side now) {
         Availability.Share old = then.figures().availability(scope);
         Availability.Share share = now.figures().availability(scope);
+        ToDoubleFunction<Side> percent =
+                side -> side.figures().availability(scope).percent();
         String change = old.percent() < 0 || share.percent() < 0 ? "" : points(share.percent() - old.percent());
         return Markup.when(
                 old.percent() >= 0 || share.percent() >= 0,
-                row("availability, " + scope.title, old.text(scope), share.text(scope), change));
+                row(
+                        "availability, " + scope.title,
+                        old.text(scope) + then.range(percent),
+                        share.text(scope) + now.range(percent),
+                        change));
     }
 
     static String change(double then, double now) {

@@ -89,6 +89,37 @@ class ChangeTest {
                 .contains("1 scenario fixed, but"));
     }
 
+    @Test
+    void aPassWithOtherFaultsIsNoFix() throws IOException {
+        Path now = Fixtures.repaired(directory.resolve("now"));
+        Path faults = now.resolve("faults.jsonl");
+        Files.writeString(faults, Files.readString(faults).replace("isolate leader", "isolate follower"));
+        assertTrue(page(Fixtures.forbidden(directory.resolve("then")), now).contains("undecided. The faults differ"));
+    }
+
+    @Test
+    void aReplayThatNeverRanIsNotCounted() throws IOException {
+        Path replays = directory.resolve("replays");
+        asReplay(Fixtures.forbidden(replays.resolve("a")), "-1");
+        asReplay(
+                new RunFixture(replays.resolve("b"), "paused-leader")
+                        .verdict("failed", "")
+                        .write(),
+                "-2");
+        assertTrue(page(replays, replays).contains("1 of 1 before, 1 of 1 after."));
+    }
+
+    @Test
+    void theFiguresAreThoseOfAllReplays() throws IOException {
+        Path replays = directory.resolve("replays");
+        Path first = asReplay(Fixtures.forbidden(replays.resolve("a")), "-1");
+        asReplay(Fixtures.forbidden(replays.resolve("b")), "-2");
+        asReplay(Fixtures.repaired(replays.resolve("c")), "-3");
+        String html = page(first, replays);
+        assertTrue(html.matches("(?s).*stale reads</th>(<td[^>]*>\\d+</td>){2}<td[^>]*>\\+100 %.*"));
+        assertTrue(html.matches("(?s).*\\([\\d.]+–[\\d.]+\\)</td>.*"));
+    }
+
     private static String page(Path before, Path after) throws IOException {
         return Files.readString(ComparisonPage.write(before, after));
     }

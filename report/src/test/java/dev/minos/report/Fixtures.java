@@ -87,6 +87,7 @@ public final class Fixtures {
         fixture.mode("consistent", "linearizable", "linearizable", true);
         fixture.mode("default", "linearizable", "linearizable", true);
         return fixture.traffic(FEW, 10, 30 * S, List.of(new long[] {12 * S, 18 * S}))
+                .fault(1, "isolate n2", "isolate leader", 12 * S, 18 * S)
                 .write();
     }
 

@@ -1,6 +1,7 @@
 package dev.minos.report.internal.overview;
 
-import dev.minos.scenario.Cause;
+import dev.minos.report.internal.html.Formats;
+import dev.minos.report.internal.section.Digest;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
@@ -9,7 +10,11 @@ import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +38,34 @@ public record Change(Kind kind, String sentence) {
         }
     }
 
-    public static Change of(List<RunVerdict> earlier, List<RunVerdict> after) {
+    /** A later pass counts only if it had all the faults of a run that failed. */
+    public static Change ofRuns(List<Digest> before, List<Digest> after) {
+        List<RunVerdict> comparable = new ArrayList<>();
+        Set<String> missing = new LinkedHashSet<>();
+        for (Digest later : after) {
+            List<String> lacks = before.stream()
+                    .filter(one -> one.run().judgement().isStoreFailure())
+                    .map(one -> one.faultsMissingIn(later))
+                    .min(Comparator.comparingInt(List::size))
+                    .orElse(List.of());
+            if (lacks.isEmpty() || later.run().judgement().conclusion() != Conclusion.EXPECTED) {
+                comparable.add(later.run().judgement());
+            } else {
+                missing.addAll(lacks);
+            }
+        }
+        Change change = of(before.stream().map(one -> one.run().judgement()).toList(), comparable);
+        String note = "The faults differ: " + Formats.count(after.size() - comparable.size(), "later run")
+                + " passed without '" + Formats.visible(String.join("', '", missing), 200) + "', which shows no fix.";
+        return missing.isEmpty()
+                ? change
+                : new Change(change.kind, comparable.isEmpty() ? note : change.sentence + " " + note);
+    }
+
+    public static Change of(List<RunVerdict> earlier, List<RunVerdict> later) {
         // The same rate as 'minos replay' printed.
-        List<RunVerdict> before =
-                earlier.stream().filter(run -> run.cause() != Cause.INTERRUPTED).toList();
+        List<RunVerdict> before = earlier.stream().filter(Rate::counts).toList();
+        List<RunVerdict> after = later.stream().filter(Rate::counts).toList();
         List<RunVerdict> failures =
                 before.stream().filter(RunVerdict::isStoreFailure).toList();
         Rate rate = new Rate(failures.size(), 0, before.size());

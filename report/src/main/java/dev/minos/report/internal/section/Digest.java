@@ -4,13 +4,24 @@ import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.FaultWindow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What one run comes down to, for putting runs side by side. */
-public record Digest(RunOverview run, List<String> kinds, List<String> labels, double seconds, int[] answered) {
+public record Digest(
+        RunOverview run,
+        List<String> kinds,
+        List<String> labels,
+        double seconds,
+        int[] answered,
+        List<FaultWindow> faults) {
     /** Slices of the curve of answers. */
     private static final int SLICES = 60;
 
@@ -18,7 +29,34 @@ public record Digest(RunOverview run, List<String> kinds, List<String> labels, d
         Run run = Run.read(runDirectory, Run.Source.STORED);
         RunSection section = new RunSection(run, Availability.read(runDirectory));
         Traffic traffic = section.traffic();
-        return new Digest(section.overview(), traffic.kinds(), traffic.labels(), run.servedSeconds(), answered(run));
+        return new Digest(
+                section.overview(),
+                traffic.kinds(),
+                traffic.labels(),
+                run.servedSeconds(),
+                answered(run),
+                FaultWindow.steps(new RunDirectory(runDirectory).faults()).stream()
+                        .filter(FaultWindow::inForce)
+                        .toList());
+    }
+
+    /** Returns the faults that struck in this run but not in the other. A role may fall to another node there. */
+    public List<String> faultsMissingIn(Digest other) {
+        Set<String> theirs = other.faults.stream().map(Digest::intent).collect(Collectors.toSet());
+
+        return faults.stream()
+                .filter(fault -> !theirs.contains(intent(fault)) && !theirs.contains(withoutSeed(fault.fault())))
+                .map(Digest::intent)
+                .distinct()
+                .toList();
+    }
+
+    private static String intent(FaultWindow fault) {
+        return withoutSeed(Objects.requireNonNullElse(fault.intent(), fault.fault()));
+    }
+
+    private static String withoutSeed(String line) {
+        return line.replaceFirst(" seed -?\\d+$", "");
     }
 
     /** Answers of all kinds in each of {@link #SLICES} equal slices of the run. */

@@ -52,7 +52,7 @@ public record ModeFigures(Tally all, Map<Scope, Share> availability, long reads,
                 .mapToObj(reads::staleNanos);
     }
 
-    static ModeFigures merge(List<ModeFigures> parts) {
+    public static ModeFigures merge(List<ModeFigures> parts) {
         return new ModeFigures(
                 Tally.merge(parts.stream().map(ModeFigures::all).toList()),
                 byScope(scope ->
