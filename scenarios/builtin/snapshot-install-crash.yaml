@@ -17,17 +17,17 @@ workload:
       mix: {strongest-read: 1, node-local-read: 1}
 
 warm-up: 2s
-time: 38s
 plan:
-  # Neither n2 nor n4 may lead while its appends are blocked. The blocks last until even a slow machine compacts the log.
+  # Neither n2 nor n4 may lead while its appends are blocked. The blocks last for enough writes to compact the log, and
+  # each crash rule for twice as many, since the leader may be slow to send the snapshot.
   - '0s +1s transfer n1'
-  - '1s +15s block appends n2'
-  - '1s +15s block elections n2'
-  - '2s +16s crash snapshot-chunks n2 after 1'
-  - '19s +1s transfer n1'
-  - '20s +15s block appends n4'
-  - '20s +15s block elections n4'
-  - '21s +16s crash snapshot-chunks n4 after 2'
+  - 'then 0s +5s until 1500 writes within 40s: block appends n2'
+  - 'with 0s +5s until 1500 writes within 40s: block elections n2'
+  - 'with 1s +16s until 3000 writes within 80s: crash snapshot-chunks n2 after 1'
+  - 'then 1s +1s transfer n1'
+  - 'then 0s +5s until 1500 writes within 40s: block appends n4'
+  - 'with 0s +5s until 1500 writes within 40s: block elections n4'
+  - 'with 1s +16s until 3000 writes within 80s: crash snapshot-chunks n4 after 2'
 quiet: 1s
 reach: snapshot
 expect: {strongest: linearizable, leader-local: any, node-local: any}
