@@ -136,9 +136,14 @@ public record Entry(
 
     /**
      * @param countsFor the {@link Finding#run} of its finding; empty if it has none
+     * @param known the names of all known findings that its workloads showed
      * @param cleared the earlier or known findings whose scenario it ran and passed, by their {@link Finding#id}
      */
-    public record Results(List<Outcome> workloads, String countsFor, List<String> cleared) {}
+    public record Results(
+            List<Outcome> workloads,
+            String countsFor,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> known,
+            List<String> cleared) {}
 
     /** @param reason why the workload did not pass; empty if it did */
     public record Outcome(String workload, String conclusion, String reason) {}

@@ -78,6 +78,16 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
         return others.stream().filter(EpisodeResult::hasFailed).toList();
     }
 
+    /** Returns the names of the entries that list a symptom of any workload. */
+    List<String> shown(KnownFindings known) throws IOException {
+        return Stream.concat(Stream.of(this), otherFailures().stream())
+                .flatMap(one -> one.symptoms.stream())
+                .flatMap(kind -> known.listing(kind.key()).stream())
+                .map(KnownFindings.Known::name)
+                .distinct()
+                .toList();
+    }
+
     boolean hasFailed() {
         return !symptoms.isEmpty();
     }
@@ -91,7 +101,7 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
      *
      * @param gap why it tested too little for its kind; null if it tested enough
      * @param finding the one that it counts for
-     * @param retried the findings whose scenario it is
+     * @param names the known findings that it showed or, if it has not failed, the findings whose scenario it is
      */
     Entry.Episode entry(
             StoreProfile profile,
@@ -99,7 +109,7 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
             CrashRecord crashes,
             @Nullable String gap,
             Entry.@Nullable Finding finding,
-            List<String> retried,
+            List<String> names,
             Entry.@Nullable Time time) {
         boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
         Stream<String> struck = events.strikes().stream()
@@ -136,7 +146,8 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                 new Entry.Results(
                         all.stream().map(this::outcome).toList(),
                         finding == null ? "" : finding.run(),
-                        hasPassed(result) && gap == null ? retried : List.of()));
+                        hasFailed() ? names : List.of(),
+                        hasPassed(result) && gap == null ? names : List.of()));
     }
 
     private Entry.Outcome outcome(RunResult one) {

@@ -22,8 +22,7 @@ public final class FindingText {
         Entry.Reproduction reproduction = finding.reproduction();
         List<String> lines = new ArrayList<>(List.of("  " + finding.sentence()));
         finding.counterexample().stream()
-                .filter(text -> isOfNodes(finding)
-                        || ViolationText.quoted(text, finding.sentence()).isEmpty())
+                .filter(text -> ViolationText.quoted(text, finding.sentence()).isEmpty())
                 .forEach(lines::add);
         if (!finding.cause().isEmpty()) {
             lines.add("  cause    " + finding.cause());
@@ -36,11 +35,6 @@ public final class FindingText {
         lines.add("  replay   " + reproduction.command());
         lines.add("  rate     " + reproduction.text());
         return lines;
-    }
-
-    /** Returns whether its evidence is the state of the nodes, and not a history. */
-    static boolean isOfNodes(Entry.Finding finding) {
-        return finding.key().matches("(crash|exit|failure)/.*|diverged|no-recovery|stall");
     }
 
     public static String needs(Entry.Finding finding) {
@@ -82,14 +76,12 @@ public final class FindingText {
     public static String junit(SearchRecord search) {
         List<JUnitXml.Check> checks = new ArrayList<>();
         checks.add(new JUnitXml.Check("as expected", search.conclusion(), search.sentence(), search.remarks()));
-        for (FindingGroup group : search.groups()) {
-            Entry.Finding one = group.finding();
+        for (Entry.Finding one : search.newFindings()) {
             String name = one.id() + ": " + one.description();
-            if (group.isNew()) {
-                checks.add(new JUnitXml.Check(name, Conclusion.VIOLATED, one.description(), lines(one)));
-            } else if (!group.isOutdated()) {
-                checks.add(new JUnitXml.Check(name, null, "Known: " + search.reason(one), List.of()));
-            }
+            checks.add(new JUnitXml.Check(name, Conclusion.VIOLATED, one.description(), lines(one)));
+        }
+        for (String name : search.known().keySet()) {
+            checks.add(new JUnitXml.Check(name, null, "Known: " + search.reason(name), List.of()));
         }
         String system =
                 search.starts().isEmpty() ? "" : "-" + search.starts().get(0).system();

@@ -372,8 +372,9 @@ public final class Search {
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return null;
         }
+        List<String> known = judged.shown(triage.known());
         Found found = findings.add(judged, triage, elapsed(), ReplayTime.ofKnown(settings, left(), shrinkingKnown));
-        record(judged.entry(episodes.profile(), events, crashes, gap, found.finding(), List.of(), time));
+        record(judged.entry(episodes.profile(), events, crashes, gap, found.finding(), known, time));
         episodes.failed(job.use, next, !found.isNew());
         if (found.isNew()) {
             announce(job, found.finding());

@@ -163,7 +163,7 @@ public record SearchPage(SearchRecord search, Path home) {
                     ReportPage.counterexamples(located.directory().resolve(finding.run()));
             return Markup.of(
                     "{}<p><a href=\"{}\">The episode's report</a> has its charts and logs.</p>",
-                    figures.isEmpty() || FindingText.isOfNodes(finding) ? List.of(text) : figures,
+                    figures.isEmpty() ? List.of(text) : figures,
                     link(located.directory(), finding.run() + "/report.html"));
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return Markup.of("{}<p class=\"hint\">The episode's files are gone or cannot be read.</p>", text);

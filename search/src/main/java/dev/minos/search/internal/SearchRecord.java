@@ -46,6 +46,7 @@ public final class SearchRecord {
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
     private final Map<String, Map<String, Long>> steps = new TreeMap<>();
+    private final Map<String, Long> known = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
     private final Set<String> listedFaults = new LinkedHashSet<>();
 
@@ -163,7 +164,10 @@ public final class SearchRecord {
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
         episode.steps().forEach(this::strikesAt);
         Entry.Results results = episode.results();
-        cleared.addAll(results == null ? List.of() : results.cleared());
+        if (results != null) {
+            cleared.addAll(results.cleared());
+            results.known().forEach(name -> known.merge(name, 1L, Long::sum));
+        }
         if (!episode.finding().isEmpty()) {
             occurrences.merge(results == null ? episode.finding() : results.countsFor(), 1L, Long::sum);
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
@@ -248,17 +252,23 @@ public final class SearchRecord {
                 : "Nothing " + novel + "was found";
     }
 
+    /** Returns in how many episodes the latest invocations saw each known finding, by its name. */
+    public Map<String, Long> known() {
+        Map<String, Long> all = new TreeMap<>();
+        latest().forEach(own -> own.known.forEach((name, times) -> all.merge(name, times, Long::sum)));
+        return all;
+    }
+
     public List<String> knownLines() {
-        return groups().stream()
-                .filter(group -> group.isKnown() && !group.isOutdated())
-                .map(group -> "Known, in " + count(occurrences(group), "episode") + ": "
-                        + group.finding().description() + " (" + group.finding().id() + "): " + reason(group.finding()))
+        return known().entrySet().stream()
+                .map(one -> "Known, in " + count(one.getValue(), "episode") + ": " + reason(one.getKey()) + " ("
+                        + one.getKey() + ").")
                 .toList();
     }
 
-    String reason(Entry.Finding known) {
+    String reason(String name) {
         return starts.stream()
-                .flatMap(start -> Stream.ofNullable(start.known().get(known.known())))
+                .flatMap(start -> Stream.ofNullable(start.known().get(name)))
                 .reduce("", (earlier, later) -> later);
     }
 
@@ -269,6 +279,7 @@ public final class SearchRecord {
         groups().stream()
                 .filter(group -> !group.isOutdated())
                 .forEach(group -> all.remove(group.finding().id()));
+        all.keySet().removeAll(known().keySet());
         return all.entrySet().stream()
                 .map(one -> new Unseen(
                         one.getKey(), one.getValue(), latest().anyMatch(own -> own.cleared.contains(one.getKey()))))

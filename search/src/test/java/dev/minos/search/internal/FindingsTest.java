@@ -160,12 +160,12 @@ final class FindingsTest {
     @Test
     void aKnownFindingCoversNoOtherFaultSymptomOrLog(@TempDir Path out) throws Exception {
         SearchRecord same = search(out.resolve("a"), KNOWN, List.of(KIND), "kill", "delay kill");
-        assertEquals(1, same.knownLines().size());
+        assertEquals(Map.of("old", 2L), same.known());
         assertEquals(Conclusion.UNKNOWN, same.conclusion(), "no episode has passed");
         assertTrue(FindingText.junit(same).contains("<skipped message=\"Known: reported\""));
 
         assertEquals(
-                "1 new finding in 0 episodes.",
+                "1 new finding in 2 episodes.",
                 search(out.resolve("b"), KNOWN, List.of(KIND), "kill", "pause").sentence());
         assertEquals(
                 Conclusion.VIOLATED,
@@ -180,8 +180,16 @@ final class FindingsTest {
                         .newFindings());
 
         SearchRecord merged = SearchRecord.read(List.of(out.resolve("a/search-store"), out.resolve("d/search-store")));
-        assertEquals("1 new finding in 0 episodes.", merged.sentence());
+        assertEquals("1 new finding in 3 episodes.", merged.sentence());
         assertEquals(List.of(), merged.unseen());
+    }
+
+    @Test
+    void aKnownFindingBesideAnotherFailureCountsAsSeen(@TempDir Path out) throws Exception {
+        FailureKind stall = new FailureKind(FailureKind.Category.STALL, "stall", "a stall", null);
+        SearchRecord search = search(out, KNOWN, List.of(KIND, stall), "kill");
+        assertEquals(List.of("stall"), search.newFindings().get(0).symptoms());
+        assertEquals(List.of(), search.unseen());
     }
 
     @Test
@@ -287,7 +295,12 @@ final class FindingsTest {
         EpisodeResult judged =
                 new EpisodeResult(PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms);
         Triage triage = new Triage(directory.own().groups(), known.applyingTo(faults, run.directory()), faults);
-        return findings.add(judged, triage, Duration.ZERO, NO_TIME);
+        Findings.Found found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
+        RunEvents events = new RunEvents(List.of(), List.of(), Set.of());
+        CrashRecord crashes = new CrashRecord(List.of(), List.of());
+        directory.add(Entry.of(judged.entry(
+                StoreProfile.UNKNOWN, events, crashes, null, found.finding(), judged.shown(triage.known()), null)));
+        return found;
     }
 
     /** Each workload is named after its directory. */

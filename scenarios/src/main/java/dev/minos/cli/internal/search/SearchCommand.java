@@ -16,7 +16,6 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.search.internal.Entry;
-import dev.minos.search.internal.FindingGroup;
 import dev.minos.search.internal.Journal;
 import dev.minos.search.internal.KnownFindings;
 import dev.minos.search.internal.Scope;
@@ -332,12 +331,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("situations", own.situations());
         document.put("neverMet", own.coverage().neverMet());
         document.put("findings", own.newFindings());
-        document.put(
-                "known",
-                own.groups().stream()
-                        .filter(FindingGroup::isKnown)
-                        .map(FindingGroup::finding)
-                        .toList());
+        document.put("known", own.known());
         document.put("unseen", all.unseen());
         out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
         out.flush();
