@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -246,6 +247,10 @@ public final class SystemDescription {
         }
         return new Traits(
                 operations.values().stream().map(Operation::fault).toList(),
+                operations.values().stream()
+                        .filter(one -> one.undo() != null)
+                        .map(one -> one.fault().operation())
+                        .collect(Collectors.toSet()),
                 inCompose,
                 usual == null ? null : usual.min(),
                 launch == null ? null : launch.election().tick(),

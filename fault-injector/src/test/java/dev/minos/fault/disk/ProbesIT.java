@@ -9,6 +9,7 @@ import dev.minos.fault.namespace.Inside;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.testing.Await;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,21 +85,34 @@ class ProbesIT {
                     Path file = node.data().resolve(name);
                     seen.add(Files.exists(file) ? Files.readString(file) : "absent");
                 }
+                assertACachedFileMeetsAReadError(disk);
                 seen.add(disk.counters());
                 seen.add(disk.steps().listen(null).toString());
             }
             return seen;
         }
 
+        /** A file that is opened under a read error loses its cached pages, so the error is imposed afterwards. */
         private static void assertNothingIsCached(VolatileDisk disk) throws IOException {
-            disk.impose(TROUBLES.get(0));
             for (String name : FILES) {
                 Path file = disk.directory().resolve(name);
                 if (Files.exists(file) && Files.size(file) > 0) {
-                    assertThrows(IOException.class, () -> Files.readString(file), name + " is cached");
+                    try (InputStream opened = Files.newInputStream(file)) {
+                        disk.impose(TROUBLES.get(0));
+                        assertThrows(IOException.class, opened::read, name + " is cached");
+                        disk.lift(TROUBLES.get(0));
+                    }
                 }
             }
+        }
+
+        private static void assertACachedFileMeetsAReadError(VolatileDisk disk) throws IOException {
+            Path file = Files.writeString(disk.directory().resolve("cached"), "text");
+            assertEquals("text", Files.readString(file));
+            disk.impose(TROUBLES.get(0));
+            assertThrows(IOException.class, () -> Files.readString(file));
             disk.lift(TROUBLES.get(0));
+            assertEquals("text", Files.readString(file));
         }
 
         /** The files stay within a page, because the order of the kernel's readahead requests varies. */

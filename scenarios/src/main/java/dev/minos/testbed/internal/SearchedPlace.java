@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A place as a search sees it. */
@@ -62,6 +63,12 @@ public record SearchedPlace(
     @Override
     public List<AdminFault> operations() {
         return place.store().operations();
+    }
+
+    @Override
+    public boolean undoes(AdminFault operation) {
+        return Stream.ofNullable(place.store().description())
+                .anyMatch(description -> description.traits().undone().contains(operation.operation()));
     }
 
     @Override

@@ -123,6 +123,7 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
         }
         Files.writeString(directory.resolve("faults.jsonl"), faults);
         Files.writeString(directory.resolve(RunEvents.STEPS), hasDisks ? STEPS : "{}");
+        Files.writeString(directory.resolve(RunEvents.TEMPLATES), "{\"has lost the lease of the group\": 1}");
         Files.writeString(directory.resolve(RunEvents.FILE), """
                 {"event": "new-leader", "time": %d}
                 {"event": "snapshot"}

@@ -39,6 +39,7 @@ import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.search.internal.crash.CrashPoints;
+import dev.minos.search.internal.crash.DiskErrors;
 import dev.minos.system.Capability;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,6 +98,7 @@ final class Episodes {
                 new Bystander(),
                 new Chains(),
                 crashPoints,
+                new DiskErrors(scope.crashRules().operations()),
                 combinations,
                 new Contention(),
                 new Upgrades(scope.upgrades())));
@@ -192,7 +194,10 @@ final class Episodes {
         for (Generator.Part part : drawn.parts()) {
             Scenario fitted = system.fitted(Workloads.waiting(part.scenario(), clientTimeout, recovery));
             Timing timing = hasFailedAtPowerLoss ? fitted.timing().withWriteback() : fitted.timing();
-            fitted = ScenarioBuilder.of(fitted, draft -> draft.timing = timing);
+            fitted = ScenarioBuilder.of(fitted, draft -> {
+                draft.timing = timing;
+                draft.plan = Operations.lasting(draft.plan, system::undoes, profile.failover());
+            });
             parts.add(DataChoices.padded(fitted, part.valueBytes(), limits));
         }
         int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : profile.rate();

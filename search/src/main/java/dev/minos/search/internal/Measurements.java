@@ -44,6 +44,13 @@ final class Measurements {
         }
     }
 
+    /** Returns whether a process has met an injected error, and has not served normally since. */
+    static boolean hasMetError(Cluster cluster) {
+        return cluster.nodes().stream()
+                .anyMatch(node -> cluster.disk(node) != null
+                        && cluster.process(node).lives().hasMetError());
+    }
+
     /** The moments at which a node was seen to become the leader. */
     static List<Long> changes(RunEvents events) {
         return events.events().stream()

@@ -320,11 +320,6 @@ public final class Scope {
                                 .map(FaultTemplate::text),
                         operations.stream().map(Fault::line))
                 .map(FaultKind::nameOf)
-                // Crash points return single errors also where lasting ones need more nodes.
-                .flatMap(name -> name.equals(FaultKind.SLOW_FSYNC.verb())
-                                && repertoire.events().contains(Event.FILE)
-                        ? Stream.of(name, FaultKind.DISK_ERROR.verb())
-                        : Stream.of(name))
                 .distinct()
                 .toList();
     }

@@ -137,7 +137,7 @@ public final class Search {
         private final Thread thread;
         private volatile boolean isUp;
         private int failuresInARow;
-        private @Nullable SystemUnderTest cluster;
+        private volatile @Nullable SystemUnderTest cluster;
 
         /** The scenarios that have run on the cluster, the latest first. */
         private final List<Scenario> latest = new ArrayList<>();
@@ -175,8 +175,12 @@ public final class Search {
             madeNanos = 0;
         }
 
-        private boolean mustEnd() {
-            return left().isNegative() || index >= limit.allowed();
+        /** A store may refuse all work after an I/O error, so the plan then goes on to its restart. */
+        private boolean mustHeal(PlannedEpisode episode, Duration time) {
+            boolean mustEnd = episode.author() != null && (left().isNegative() || index >= limit.allowed());
+            SystemUnderTest running = cluster;
+            return time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0
+                    && (running == null || !Measurements.hasMetError(running.cluster()));
         }
 
         private void run() {
@@ -295,8 +299,7 @@ public final class Search {
         Trees.remove(run);
         List<RunResult> results;
         try {
-            job.warm.limit(
-                    time -> time.compareTo(job.mustEnd() && next.author() != null ? LEAST_BUDGET : next.budget()) > 0);
+            job.warm.limit(time -> job.mustHeal(next, time));
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);

@@ -41,6 +41,11 @@ public interface SearchedSystem {
         return List.of();
     }
 
+    /** Returns whether the healing of this operation runs an undo. */
+    default boolean undoes(AdminFault operation) {
+        return false;
+    }
+
     /** The build that {@link #fitted} gives to an episode with upgrades; empty if there is none. */
     default String secondBuild() {
         return "";

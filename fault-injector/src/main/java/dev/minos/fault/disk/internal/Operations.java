@@ -326,7 +326,9 @@ public final class Operations {
         file.bytes();
         int handle = (q.number(0) & O_RDWR) == 0 ? 0 : 1;
         file.mappable += handle;
-        r.opened(handle, NO_FLUSH | KEEP_CACHE | (file == probe || q.isProbe() ? DIRECT_IO : 0));
+        // The kernel may evict a page at any time, and a cached one would hide a read error.
+        int cache = !q.isProbe() && troubles.failsReads() ? 0 : KEEP_CACHE;
+        r.opened(handle, NO_FLUSH | cache | (file == probe || q.isProbe() ? DIRECT_IO : 0));
     }
 
     private void read(Request q, Reply r) throws Refusal, IOException {

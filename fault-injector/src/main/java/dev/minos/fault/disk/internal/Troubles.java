@@ -43,6 +43,12 @@ public final class Troubles {
         return List.copyOf(inForce);
     }
 
+    boolean failsReads() {
+        return inForce.stream()
+                .anyMatch(one ->
+                        one instanceof DiskTrouble.Faulty error && error.strikes(DiskTrouble.Operation.READ, null));
+    }
+
     boolean any() {
         return !inForce.isEmpty();
     }

@@ -213,7 +213,7 @@ public final class ProcessLog {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
-    synchronized boolean hasMetError() {
+    public synchronized boolean hasMetError() {
         return rule.hasMetError();
     }
 

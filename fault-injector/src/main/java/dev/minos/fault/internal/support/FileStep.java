@@ -42,6 +42,11 @@ public record FileStep(String operation, String path, String previous) {
         return NUMBERS.matcher(text).replaceAll("N");
     }
 
+    /** A glob for the real paths that the masked one stands for. */
+    public String glob() {
+        return path.replaceAll("(?<!\\p{Alnum})N(?!\\p{Alnum})", "*");
+    }
+
     public String text() {
         return operation + " " + path + (previous.isEmpty() ? "" : " " + FOLLOWING + " " + previous);
     }

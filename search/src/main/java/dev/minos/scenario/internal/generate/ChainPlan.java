@@ -142,8 +142,9 @@ final class ChainPlan {
     static boolean suits(FaultTemplate fault) {
         return WEIGHTS.containsKey(FaultFamily.of(fault))
                 && fault.effect() != Effect.DEGRADES
-                && fault.kind() != FaultKind.STOP
-                && fault.kind() != FaultKind.TORN_WRITE;
+                && fault.effect() != Effect.INSTANT
+                && !Set.of(FaultKind.STOP, FaultKind.TORN_WRITE, FaultKind.STALL)
+                        .contains(fault.kind());
     }
 
     /** Chains for about this long. */

@@ -42,7 +42,8 @@ public final class Choices {
     }
 
     /** Over time, each option is chosen in proportion to its weight. */
-    <T> T leastTried(String subject, Collection<T> options, Function<T, String> name, ToDoubleFunction<T> weight) {
+    public <T> T leastTried(
+            String subject, Collection<T> options, Function<T, String> name, ToDoubleFunction<T> weight) {
         T best = options.iterator().next();
         double lowest = Double.MAX_VALUE;
         for (T option : options) {

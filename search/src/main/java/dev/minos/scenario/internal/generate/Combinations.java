@@ -5,6 +5,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
@@ -277,7 +278,7 @@ public final class Combinations implements Strategy {
             }
             Event event = choices.leastTried("event", events, Event::text, any -> 1);
             String argument = event == Event.FILE
-                    ? choices.leastTried("file", List.of("fsync", "rename", "create", "delete"), Decay.SLIGHT)
+                    ? choices.leastTried("file", FileStep.OPERATIONS, 1)
                     : event == Event.LOG ? choices.any(lines) : "";
             long delay = choices.chance(Chance.RIGHT_AT_EVENT) ? 0 : choices.between(10, scale * 0.5);
             long limit = before.longest() + failover + (effect.restarts() ? 3000 : 500);

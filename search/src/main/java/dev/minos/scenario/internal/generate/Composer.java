@@ -1,67 +1,20 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
-import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 
 /** Makes the scenarios of an episode from the faults of a strategy and from choices that no strategy makes. */
 record Composer(DrawContext context) {
-    /** These faults often do harm that only a later recovery shows. */
-    static final Set<FaultKind> LATENT = Set.of(
-            FaultKind.DISK_ERROR,
-            FaultKind.DISK_FULL,
-            FaultKind.STOP,
-            FaultKind.ADMIN,
-            FaultKind.UPGRADE,
-            FaultKind.DOWNGRADE,
-            FaultKind.SNAPSHOT,
-            FaultKind.PURGE);
 
     private static final Duration SECOND = Duration.ofSeconds(1);
-
-    /** Ends with a crash of all nodes if a fault needs that, and sometimes otherwise if restarts are cheap. */
-    Strategy.Draft withRestart(Strategy.Draft draft) {
-        boolean isOwed = false;
-        boolean isSafe = !draft.steps().isEmpty();
-        for (Plan.Step step : draft.steps()) {
-            FaultKind kind = FaultKind.of(step.fault());
-            boolean restartsAll =
-                    kind.impact().restartsNodes() && step.fault().targets().contains(Target.Role.ALL);
-            isOwed = LATENT.contains(kind) || (isOwed && !(restartsAll && step.start() == Plan.Start.THEN));
-            isSafe &= !takesAMember(kind);
-        }
-        List<FaultTemplate> crashes = context.crashes().stream()
-                .filter(fault -> fault.kind() != FaultKind.STOP)
-                .toList();
-        double chance = draft.traffic() == TrafficProfile.USUAL
-                ? Chance.CLOSING_RESTART * context.profile().ease()
-                : 0;
-        if (crashes.isEmpty() || !isSafe || !(isOwed || context.choices().chance(chance))) {
-            return draft;
-        }
-        Choices choices = context.choices();
-        FaultTemplate crash = choices.leastTried(
-                "restart", crashes, FaultTemplate::verb, one -> one.needs().isEmpty() ? 1 : 3);
-        List<Plan.Step> steps = new ArrayList<>(draft.steps());
-        steps.add(context.afterWrites(context.overhang(steps, LATENT::contains), choices.between(50, 400))
-                .inject(context.aim(crash, "all"), 1));
-        return new Strategy.Draft(draft.traffic(), steps);
-    }
-
-    static boolean takesAMember(FaultKind kind) {
-        return FaultFamily.MEMBERSHIP.has(kind) || FaultFamily.DAMAGE.has(kind);
-    }
 
     /** @param isAlone whether no other workload shares the processors */
     Generator.Part part(String workload, Strategy.Draft draft, boolean isAlone) {

@@ -12,7 +12,6 @@ import java.util.Set;
  */
 public final class Contention implements Strategy {
     private static final int FIRST_EXTREMES = 4;
-    private static final double SHARE_UNTRIED = 0.3;
 
     private int extremes;
     private int races;
@@ -28,7 +27,8 @@ public final class Contention implements Strategy {
         double first =
                 context.elects() ? Share.LEAST : hasFixedPrimary ? Share.CONTENTION_AT_PRIMARY : Share.CONTENTION;
         double share = hasTransactions ? Math.min(Share.MOST_CONTENTION, weight * first) : Share.LEAST;
-        return context.repertoire().carriesMessages() ? 0 : share + (extremes < FIRST_EXTREMES ? SHARE_UNTRIED : 0);
+        double untried = context.elects() ? Share.EXTREMES_BESIDE_CHAINS : Share.EXTREMES;
+        return context.repertoire().carriesMessages() ? 0 : share + (extremes < FIRST_EXTREMES ? untried : 0);
     }
 
     /** Disks and clocks that can fail would slow the nodes down. */

@@ -1,13 +1,17 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
+import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.system.internal.spi.Promises;
@@ -43,9 +47,14 @@ public record DrawContext(
         return repertoire.faults().stream().filter(cluster::supports).toList();
     }
 
-    /** These faults may strike at any time. Only at a held file operation does a torn write leave sectors atomic. */
+    /**
+     * These faults may strike at any time. Only at a held file operation does a torn write leave sectors atomic. A read
+     * error needs a reason to read, and a failed fsync needs replicas or a loss of the page cache.
+     */
     List<FaultTemplate> anytimeFaults() {
-        return faults(fault -> fault.kind() != FaultKind.TORN_WRITE);
+        return faults(fault -> fault.kind() != FaultKind.TORN_WRITE
+                && !fault.fails(DiskTrouble.Operation.READ)
+                && !(fault.fails(DiskTrouble.Operation.FSYNC) && (size() < 3 || !repertoire.failsOver())));
     }
 
     public List<FaultTemplate> faults(Predicate<FaultTemplate> test) {
@@ -96,7 +105,8 @@ public record DrawContext(
 
     /** A node should take writes this long after its start. */
     public long serving() {
-        return profile.restart() + (repertoire.reportsLeader() ? profile.election() : 0);
+        return profile.restart()
+                + (repertoire.reportsLeader() && repertoire.sizes().get(0) > 1 ? profile.election() : 0);
     }
 
     /** A step begins after a pause, once the store has taken writes again for so long. */
@@ -111,6 +121,21 @@ public record DrawContext(
         boolean survives = repertoire.promises().survives().contains(Promises.Hazard.CRASH);
         return anytimeFaults(
                 one -> survives && one.shape() == Shape.NODE && one.effect().restarts() && !one.losesData());
+    }
+
+    /** These are the crashes that give a store no time to repair its files. */
+    public List<FaultTemplate> suddenCrashes() {
+        return crashes().stream()
+                .filter(fault -> fault.kind() != FaultKind.STOP)
+                .toList();
+    }
+
+    /** Draws a node that has the role which the operation needs. */
+    public String nodeFor(AdminFault operation) {
+        Target role = operation.target();
+        boolean atLeader =
+                role == Target.Role.ONE ? choices.chance(Chance.OPERATION_AT_LEADER) : role == Target.Role.LEADER;
+        return atLeader ? nodes().get(0) : other(nodes().get(0));
     }
 
     /** A Maelstrom store reports no leader, but its messages show one. */
@@ -181,7 +206,7 @@ public record DrawContext(
         return cost(steps) < profile.faultTime()
                 && steps.stream()
                         .map(step -> FaultKind.of(step.fault()))
-                        .noneMatch(kind -> Composer.LATENT.contains(kind) || Composer.takesAMember(kind));
+                        .noneMatch(kind -> ClosingCrash.LATENT.contains(kind) || FaultFamily.takesAMember(kind));
     }
 
     /** Clients of the workload, for which no choice is counted. */

@@ -1,32 +1,38 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.kind.FaultForm;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.kind.Mechanism;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A fault with placeholders for its nodes and quantities.
+ * A {@link FaultForm} with the traits by which strategies select it.
  *
  * @param weight its share within its family
  * @param leastNodes the smallest cluster in which it is drawn
  */
 public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect effect, double weight, int leastNodes) {
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(.*?)}");
     private static final long LONGEST_RAMP_MILLIS = 30_000;
 
     /** Which nodes or links a fault hits. */
     public enum Shape {
-        NODE(" {node}"),
-        PAIR(" {node},{other}"),
-        FROM_NODE(" {node}>all"),
-        TO_NODE(" all>{node}"),
-        LINK(" {node}>{other}"),
-        BOTH_WAYS(" {node}<>{other}"),
-        ALL_LINKS(" all>all"),
+        NODE("{node}"),
+        PAIR("{node},{other}"),
+        FROM_NODE("{node}>all"),
+        TO_NODE("all>{node}"),
+        LINK("{node}>{other}"),
+        BOTH_WAYS("{node}<>{other}"),
+        ALL_LINKS("all>all"),
         OTHER("");
 
         private final String text;
@@ -49,9 +55,21 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         /** Done once it is injected. */
         INSTANT;
 
-        FaultTemplate of(double weight, int leastNodes, FaultKind kind, Shape shape, String... arguments) {
-            String text = kind.verb() + shape.text + " " + String.join(" ", arguments);
-            return new FaultTemplate(kind, shape, text.strip(), this, weight, leastNodes);
+        static Effect of(FaultKind kind, boolean hitsQuorum) {
+            Impact impact = kind.impact();
+            Mechanism means = kind.mechanism();
+            if (impact == Impact.RESTARTS
+                    || means == Mechanism.RAFT_REQUESTS
+                    || means == Mechanism.WIPING
+                    || kind == FaultKind.REPLACE) {
+                return INSTANT;
+            } else if (impact == Impact.ENDS || means == Mechanism.FILES) {
+                return hitsQuorum ? CRASHES_QUORUM : CRASHES;
+            }
+            boolean silences =
+                    Set.of(FaultKind.RAMP, FaultKind.BLOCK, FaultKind.CRASH).contains(kind);
+            boolean degrades = !silences && (impact == Impact.OTHER || impact == Impact.DEGRADES_LINKS);
+            return degrades ? DEGRADES : hitsQuorum ? REMOVES_QUORUM : REMOVES;
         }
 
         boolean leavesQuorum() {
@@ -61,6 +79,33 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         boolean restarts() {
             return this == CRASHES || this == CRASHES_QUORUM;
         }
+    }
+
+    static List<FaultTemplate> of(FaultKind... kinds) {
+        return Stream.of(kinds)
+                .flatMap(kind -> FaultForm.of(kind).stream().map(form -> of(kind, form)))
+                .toList();
+    }
+
+    private static FaultTemplate of(FaultKind kind, FaultForm form) {
+        String target = form.words().split(" ", 2)[0];
+        Shape shape = Stream.of(Shape.values())
+                .filter(one -> one.text.equals(target))
+                .findFirst()
+                .orElse(Shape.OTHER);
+        Effect effect = Effect.of(kind, Set.of("all", "all>all", "majority").contains(target));
+        return new FaultTemplate(
+                kind, shape, kind.verb() + " " + form.words(), effect, form.weight(), form.leastNodes());
+    }
+
+    /** The same for the files that match a glob, if the fault takes one. */
+    public FaultTemplate onFiles(String glob) {
+        return new FaultTemplate(kind, shape, text.replace("{files}", glob), effect, weight, leastNodes);
+    }
+
+    /** Returns whether it is an I/O error of this request. */
+    public boolean fails(DiskTrouble.Operation request) {
+        return kind == FaultKind.DISK_ERROR && text.contains(request.name().toLowerCase(Locale.ROOT));
     }
 
     /** One instance, to ask whether a system or a machine supports the fault. */
@@ -81,7 +126,7 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
     }
 
     boolean takesAMember() {
-        return Composer.takesAMember(kind);
+        return FaultFamily.takesAMember(kind);
     }
 
     boolean namesTwo() {
@@ -103,9 +148,9 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
             case "jitter" -> delay / 2 + "ms";
             case "long" -> Math.min(LONGEST_RAMP_MILLIS, choices.between(failover * 1.0, failover * 2.5)) + "ms";
             case "share" -> choices.between(5, 30) + "%";
-            case "sign" -> choices.any(List.of("+", "-"));
-            case "offset" -> choices.any(List.of("+", "-")) + choices.between(1, 7200) + "s";
-            default -> throw new IllegalArgumentException("unknown placeholder in " + text);
+            case "files" -> "**";
+            case "offset" -> choices.between(1, 7200) + "s";
+            default -> choices.leastTried(text, List.of(name.split("\\|", -1)), SearchParameters.Decay.MILD);
         };
         return Fault.parse(PLACEHOLDER.matcher(text).replaceAll(match -> value.apply(match.group(1))));
     }

@@ -106,7 +106,7 @@ public final class Generator {
         reseed(number);
         DrawContext context = context(cluster, profile);
         Draft draft = strategy.apply(context);
-        Draft whole = new Composer(context).withRestart(draft);
+        Draft whole = ClosingCrash.after(draft, context);
         List<String> workloads = draft.workloads().isEmpty() ? pairs.choose(context, whole) : draft.workloads();
         Episode episode = compose(number, context, whole, workloads);
         return new Episode(number, draft, episode.parts(), episode.choices());

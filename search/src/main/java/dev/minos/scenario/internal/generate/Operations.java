@@ -9,18 +9,23 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** One of the store's own operations meets a fault, which strikes while it runs or just before. */
 public final class Operations implements Strategy {
-    /** Crashes weigh most: an operation that rewrites files must be atomic. Nothing here takes a member's data. */
+    /** Crashes weigh most: an operation that rewrites files must be atomic.  */
     private static final Map<FaultFamily, Double> STRIKES =
             Map.of(FaultFamily.KILL, 3.0, FaultFamily.POWER, 3.0, FaultFamily.PARTITION, 2.0, FaultFamily.PAUSE, 1.0);
+
+    private static final int WRITES_BEFORE_UNDO = 50;
 
     private final List<AdminFault> operations;
     private final Set<Meeting> tried = new HashSet<>();
@@ -30,6 +35,19 @@ public final class Operations implements Strategy {
     /** @param operations each aimed at the role that its node must have */
     public Operations(List<AdminFault> operations) {
         this.operations = operations;
+    }
+
+    /** Prolongs each operation that has an undo, so that the store has reacted to it and taken writes before that. */
+    public static Plan lasting(Plan plan, Predicate<AdminFault> hasUndo, long failover) {
+        return new Plan(plan.steps().stream()
+                .map(step -> {
+                    long hold = Math.max(step.hold().toMillis(), failover * 3 / 2);
+                    return step.fault() instanceof AdminFault operation && hasUndo.test(operation)
+                            ? new When(step.start(), step.at().toMillis(), step.trigger())
+                                    .inject(operation, hold, WRITES_BEFORE_UNDO, 2 * hold)
+                            : step;
+                })
+                .toList());
     }
 
     private List<AdminFault> possible(DrawContext context) {
@@ -50,7 +68,9 @@ public final class Operations implements Strategy {
     public double share(DrawContext context) {
         return possible(context).isEmpty()
                 ? 0
-                : untried(context).findAny().isPresent() ? Share.OPERATIONS_UNTRIED : Share.OPERATIONS;
+                : untried(context).findAny().isPresent()
+                        ? Share.OPERATIONS_UNTRIED
+                        : context.elects() ? Share.OPERATIONS_BESIDE_CHAINS : Share.OPERATIONS;
     }
 
     @Override
@@ -66,26 +86,33 @@ public final class Operations implements Strategy {
             return new Draft(TrafficProfile.LASTING, steps(context, first.operation(), context.faults(first.crash())));
         }
         AdminFault next = context.choices().leastTried("operation", possible(context), AdminFault::operation, any -> 1);
-        List<FaultTemplate> strikes = context.anytimeFaults(fault -> STRIKES.containsKey(FaultFamily.of(fault)));
-
-        return new Draft(TrafficProfile.USUAL, steps(context, next, strikes));
+        List<FaultTemplate> strikes = context.anytimeFaults(fault -> !fault.takesAMember());
+        List<Plan.Step> steps = new ArrayList<>(steps(context, next, strikes));
+        Choices choices = context.choices();
+        if (choices.chance(Chance.SECOND_OPERATION)) {
+            AdminFault second = choices.any(possible(context));
+            Fault aimed = new AdminFault(second.operation(), Target.of(context.nodeFor(second)));
+            steps.add(When.with(choices.between(1, 100)).inject(aimed, 1));
+        } else if (next.target() == Target.Role.ONE && choices.chance(Chance.OPERATION_AGAIN)) {
+            // The next run meets what the interrupted one has left.
+            Fault again = steps.get(steps.get(0).fault() instanceof AdminFault ? 0 : 1)
+                    .fault();
+            steps.add(
+                    context.afterWrites(context.overhang(steps, any -> true), 0).inject(again, 1));
+        }
+        return new Draft(TrafficProfile.USUAL, steps);
     }
 
     private static List<Plan.Step> steps(DrawContext context, AdminFault operation, List<FaultTemplate> strikes) {
         Choices choices = context.choices();
-        Target role = operation.target();
-        boolean atLeader =
-                role == Target.Role.ONE ? choices.chance(Chance.OPERATION_AT_LEADER) : role == Target.Role.LEADER;
-        String node = atLeader
-                ? context.nodes().get(0)
-                : context.other(context.nodes().get(0));
+        String node = context.nodeFor(operation);
         Fault run = new AdminFault(operation.operation(), Target.of(node));
         long length = choices.between(100, context.scale() * 2.0);
         if (strikes.isEmpty()) {
             return List.of(When.then(0).inject(run, length));
         }
         FaultTemplate strike =
-                choices.fault(operation.operation() + " meets", strikes, one -> STRIKES.getOrDefault(one, 1.0));
+                choices.fault(operation.operation() + " meets", strikes, one -> STRIKES.getOrDefault(one, Decay.HALF));
         // A node that is away meanwhile finds, when it returns, that the others have compacted or reconfigured.
         boolean isBefore = context.size() > 2 && strike.removesOne() && choices.chance(Chance.FAULT_BEFORE_OPERATION);
         Fault fault = context.aim(

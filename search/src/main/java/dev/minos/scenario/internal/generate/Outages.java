@@ -35,9 +35,8 @@ public final class Outages implements Strategy {
     }
 
     private List<FaultTemplate> untried(DrawContext context) {
-        return context.crashes().stream()
-                .filter(crash ->
-                        crash.kind() != FaultKind.STOP && !tried.contains(List.of(crash, context.isSingleNode())))
+        return context.suddenCrashes().stream()
+                .filter(crash -> !tried.contains(List.of(crash, context.isSingleNode())))
                 .toList();
     }
 

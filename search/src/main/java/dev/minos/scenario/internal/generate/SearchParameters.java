@@ -21,12 +21,15 @@ public interface SearchParameters {
         double COMBINATIONS = 0.3;
         double CONTENTION_AT_PRIMARY = 0.4;
         double CONTENTION = 0.07;
+        double EXTREMES_BESIDE_CHAINS = 0.2;
+        double EXTREMES = 0.3;
         double MOST_CONTENTION = 0.8;
         double CONTENTION_GROWTH = 1.3;
         double LAG_UNTRIED = 0.2;
         double LAG = 0.02;
         double OPERATIONS_UNTRIED = 0.2;
-        double OPERATIONS = 0.07;
+        double OPERATIONS_BESIDE_CHAINS = 0.07;
+        double OPERATIONS = 0.15;
         double OUTAGES_UNTRIED = 0.7;
         double OUTAGES_BESIDE_CHAINS = 0.15;
         double OUTAGES = 0.4;
@@ -37,6 +40,9 @@ public interface SearchParameters {
         double SINGLE_NODES = 0.12;
         double CRASH_POINTS_BESIDE_CHAINS = 0.3;
         double CRASH_POINTS = 0.45;
+        double DISK_ERRORS_BESIDE_CHAINS = 0.15;
+        double DISK_ERRORS = 0.45;
+        double LEAST_MAJOR_FAULT = 0.5;
     }
 
     /** Chances are probabilities. An episode picks one from a list, and keeps it for all its steps. */
@@ -80,10 +86,13 @@ public interface SearchParameters {
         double FAULT_AT_OTHER_NODE = 0.3;
         double ONLY_MAIN_WORKLOADS = 0.8;
         double UPGRADE_DURING_FAULT = 0.5;
-        double COMPARE_AND_SET = 0.7;
+
         double STRICT_DISK = 0.6;
         double CRASH_ONE_NODE = 0.4;
         double DEPEND_ON_DAMAGED = 0.3;
+        double OPERATION_AGAIN = 0.5;
+        double SECOND_OPERATION = 0.2;
+        double ERROR_AT_ALL_NODES = 0.5;
     }
 
     /** Each option of a list is drawn this many times as often as the one before it. */

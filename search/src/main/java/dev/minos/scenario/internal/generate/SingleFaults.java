@@ -4,6 +4,7 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
@@ -40,8 +41,13 @@ public final class SingleFaults implements Strategy {
         return faults.stream()
                 .filter(fault -> !struck.contains(fault.verb()) && attempts(fault) < ATTEMPTS)
                 .sorted(Comparator.comparingInt(this::attempts)
+                        .thenComparing(SingleFaults::isMinor)
                         .thenComparing(fault -> Collections.disjoint(fault.needs(), scarce))
                         .thenComparing(fault -> families.contains(FaultFamily.of(fault))));
+    }
+
+    private static boolean isMinor(FaultTemplate fault) {
+        return fault.weight() < Share.LEAST_MAJOR_FAULT;
     }
 
     private int attempts(FaultTemplate fault) {
@@ -62,9 +68,9 @@ public final class SingleFaults implements Strategy {
 
     @Override
     public double share(DrawContext context) {
-        return untried(context).findAny().isPresent()
-                ? Share.UNTRIED_FAULTS
-                : lacking(context, context.anytimeFaults()).isEmpty() ? 0 : Share.UNMET_PAIRS;
+        boolean isDone = untried(context).findAny().isEmpty()
+                && lacking(context, context.anytimeFaults()).isEmpty();
+        return isDone ? 0 : untried(context).allMatch(SingleFaults::isMinor) ? Share.UNMET_PAIRS : Share.UNTRIED_FAULTS;
     }
 
     @Override
@@ -93,7 +99,10 @@ public final class SingleFaults implements Strategy {
             }
             drawn.add(fault);
             String node = context.nodes().get((attempts(fault) - 1) % context.size());
-            long unit = fault.effect() == Effect.DEGRADES ? Math.max(400, context.scale() / 4) : context.failover();
+            long unit = fault.effect() == Effect.DEGRADES
+                            || (context.size() == 1 && fault.effect().restarts())
+                    ? Math.max(400, context.scale() / 4)
+                    : context.failover();
             long hold =
                     fault.effect() == Effect.INSTANT ? 300 : context.choices().between(unit * 1.2, unit * 1.6);
             When when = When.then(steps.isEmpty() ? 0 : context.scale() / 4);
@@ -102,7 +111,7 @@ public final class SingleFaults implements Strategy {
                 node = Alias.IT;
             }
             steps.add(when.inject(context.aim(fault, node), hold));
-            if (fault.takesAMember()) {
+            if (fault.takesAMember() || (fault.kind().impact() == Impact.MAY_END && context.size() == 1)) {
                 break;
             }
         }

@@ -3,8 +3,6 @@ package dev.minos.scenario.internal.generate;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.generate.FaultTemplate.Effect;
-import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
@@ -19,8 +17,9 @@ import java.util.List;
  * @param allowed those of {@link #TEMPLATES} that the search may use
  */
 public record Upgrades(List<FaultTemplate> allowed) implements Strategy {
-    private static final FaultTemplate UP = Effect.INSTANT.of(1, 1, FaultKind.UPGRADE, Shape.NODE);
-    private static final FaultTemplate DOWN = Effect.INSTANT.of(1, 1, FaultKind.DOWNGRADE, Shape.NODE);
+    private static final FaultTemplate UP = FaultTemplate.of(FaultKind.UPGRADE).get(0);
+    private static final FaultTemplate DOWN =
+            FaultTemplate.of(FaultKind.DOWNGRADE).get(0);
     public static final List<FaultTemplate> TEMPLATES = List.of(UP, DOWN);
 
     public static boolean areIn(Scenario scenario) {

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds one episode of crash points. Times are in milliseconds. */
 final class CrashPlan {
     private static final Target IT = Target.of(Alias.IT);
+    private static final Pattern NUMBERED_NODE = Pattern.compile("\\b(n|follower-|other-)\\d+\\b");
 
     /** This time is long enough for some writes, and too short for most compactions, which would repair the damage. */
     private static final long WRITING = 150;
@@ -66,9 +68,10 @@ final class CrashPlan {
                         && switch (crash) {
                             case KILL -> has.test(FaultKind.KILL);
                             case POWER, TEAR -> hasPower;
-                            // Lasting errors need a cluster, so another fault of their family stands for them.
                             case ERROR ->
-                                has.test(FaultKind.SLOW_FSYNC) && hasPower && mayLoseAnyNode(context, promises);
+                                has.test(FaultKind.DISK_ERROR)
+                                        && (hasPower || has.test(FaultKind.KILL))
+                                        && mayLoseAnyNode(context, promises);
                         })
                 .toList();
     }
@@ -79,7 +82,9 @@ final class CrashPlan {
         for (AdminFault operation : rules.operations()) {
             if (withOperations && operation.target() == Target.Role.ONE) {
                 steps.add(When.then(wait).inject(operation, 1));
-                steps.add(When.then(WRITING).inject(operation, 1));
+                if (rules.operations().size() <= 2) {
+                    steps.add(When.then(WRITING).inject(operation, 1));
+                }
                 wait = WRITING;
             }
         }
@@ -170,8 +175,12 @@ final class CrashPlan {
                 .orElse(When.then(serving()));
     }
 
-    private static Fault again(FaultWindow fault) {
-        return Fault.parse(Objects.requireNonNullElse(fault.intent(), fault.fault()));
+    /** The fault may come from a larger cluster, so the first node stands in for one that this cluster lacks. */
+    private Fault again(FaultWindow fault) {
+        String line = Objects.requireNonNullElse(fault.intent(), fault.fault());
+        return Fault.parse(NUMBERED_NODE
+                .matcher(line)
+                .replaceAll(node -> context.nodes().contains(node.group()) ? node.group() : node.group(1) + 1));
     }
 
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */

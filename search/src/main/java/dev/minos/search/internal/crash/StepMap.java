@@ -53,7 +53,10 @@ final class StepMap {
                 // What comes far more often than faults needs none.
                 boolean isOfLoad = seen.count() > 10L * nodes * run.faults().size();
                 Seen guess = isOfLoad ? new Seen(seen.step(), seen.count(), null) : seen;
-                known.guesses.put(Cause.of(guess.cause()), guess);
+                // What each node has done once without a fault is left over from its start.
+                if (guess.cause() != null || seen.count() > nodes) {
+                    known.guesses.put(Cause.of(guess.cause()), guess);
+                }
             }
         }
     }

@@ -34,7 +34,7 @@ final class OperationsTest {
 
     private List<Plan> plans(Repertoire repertoire, ClusterSettings cluster) {
         Generator generator = new Generator(repertoire, 1);
-        return IntStream.range(0, 200)
+        return IntStream.range(0, 1_200)
                 .mapToObj(i -> new Plan(generator
                         .draw(i, cluster, StoreProfile.assumed(1_000, 1_000, 1_000), operations::draw)
                         .draft()
@@ -63,11 +63,15 @@ final class OperationsTest {
                 operationsIn(plans));
         Set<String> verbs = new HashSet<>();
         for (Plan plan : plans) {
-            assertEquals(2, plan.steps().size());
+            assertTrue(plan.steps().stream().skip(2).allMatch(step -> step.fault() instanceof AdminFault));
             assertEquals(Plan.Start.WITH, plan.steps().get(1).start());
             plan.steps().forEach(step -> verbs.add(FaultKind.of(step.fault()).verb()));
         }
-        assertEquals(Set.of("admin", "isolate", "cut", "kill", "stop", "pause", "strobe"), verbs);
+        Set<String> expected = new HashSet<>(Set.of("admin"));
+        ALL.faults().stream()
+                .filter(fault -> THREE.supports(fault) && !fault.takesAMember())
+                .forEach(fault -> expected.add(fault.verb()));
+        assertEquals(expected, verbs);
         assertTrue(plans.stream()
                 .anyMatch(plan -> plan.steps().get(0).fault().line().equals("admin compact first-leader")
                         && plan.steps().get(1).fault().line().equals("kill first-leader")));
@@ -82,6 +86,8 @@ final class OperationsTest {
     @Test
     void operationsAlsoRunWithoutOtherFaults() {
         Repertoire none = ALL.withFaults(List.of());
-        assertTrue(plans(none, THREE).stream().allMatch(plan -> plan.steps().size() == 1));
+        assertTrue(plans(none, THREE).stream()
+                .flatMap(plan -> plan.steps().stream())
+                .allMatch(step -> step.fault() instanceof AdminFault));
     }
 }

@@ -49,7 +49,7 @@ final class CrashPointsTest {
 
     private final Generator generator = generator(Promises.DEFAULT);
 
-    private static Generator generator(Promises promises) {
+    static Generator generator(Promises promises) {
         Repertoire all = Repertoire.complete(name -> Optional.empty());
         return new Generator(
                 new Repertoire(
@@ -129,6 +129,16 @@ final class CrashPointsTest {
         }
 
         assertTrue(early.containsAll(distinct), early::toString);
+    }
+
+    @Test
+    void aCauseFromALargerClusterAimsAtANodeOfThisOne() throws IOException {
+        Path faults = run.resolve("faults.jsonl");
+        Files.writeString(faults, Files.readString(faults).replace("compact one", "compact n5"));
+
+        assertEquals(
+                "admin compact n1",
+                untried(Promises.DEFAULT).get(0).faults().get(0).line());
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What places and searches need of a system file beyond the API of its description.
  *
  * @param operations the store's own, each aimed at the role that its node must have, or else at {@code one}
+ * @param undone the names of those that have an undo
  * @param inCompose the capabilities, without the operations that need nodes which the file's own command has started
  * @param electionTimeout the shortest of a node where the scenario sets none; null if the file does not declare it
  * @param tick the unit to which the store rounds an election timeout up; null if the file declares none
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Traits(
         List<AdminFault> operations,
+        Set<String> undone,
         Set<Capability> inCompose,
         @Nullable Duration electionTimeout,
         @Nullable Duration tick,

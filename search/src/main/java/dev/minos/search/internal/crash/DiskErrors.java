@@ -1,0 +1,226 @@
+package dev.minos.search.internal.crash;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.DiskTrouble.Operation;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.SearchParameters.Chance;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import dev.minos.scenario.internal.generate.When;
+import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets each form of I/O error meet each activity of a store, in the files that the activity uses. An error in all files
+ * would nearly always hit the log first, and end the node before it has touched another. The store then writes on, may
+ * repeat the activity, and crashes, so that its memory cannot hide the harm. Times are in milliseconds.
+ */
+public final class DiskErrors implements Strategy {
+    private static final String ALL_FILES = "**";
+    private static final int MOST_ROUNDS = 3;
+    /** A store changes some of its files in this time, and a crash takes effect. */
+    private static final long MOMENT = 400;
+    /** A power failure waits for an fsync, so it may take this long. */
+    private static final long POWER_FAILURE = 5_000;
+
+    private final List<AdminFault> operations;
+    /** The globs of the files that each activity has been seen to change. */
+    private final Map<Activity, Set<String>> files = new HashMap<>();
+    /** The most writes to such files in one episode, by their glob. */
+    private final Map<String, Long> writes = new TreeMap<>();
+
+    private final Set<String> synced = new HashSet<>();
+    /** Requests wait for the fsyncs of these files, so an error there would end the node before an operation began. */
+    private final Set<String> logs = new HashSet<>();
+
+    /** @param operation the name of one of the store's own; empty for any other cause */
+    private record Activity(Cause cause, String operation) {
+        static final Activity LOAD = new Activity(Cause.LOAD, "");
+        static final Activity RESTART = new Activity(Cause.RESTART, "");
+        static final Activity ABSENCE = new Activity(Cause.ABSENCE, "");
+
+        static Activity of(@Nullable FaultWindow fault) {
+            if (fault != null && Fault.parse(fault.fault()) instanceof AdminFault admin) {
+                return new Activity(Cause.OPERATION, admin.operation());
+            }
+            return Cause.of(fault) == Cause.CRASH_POINT ? RESTART : new Activity(Cause.of(fault), "");
+        }
+    }
+
+    private record Meeting(FaultTemplate error, Activity activity) {
+        /** A recovery mostly reads, and everything else mostly writes. */
+        double weight() {
+            boolean isTypical = error.fails(Operation.READ) == activity.equals(Activity.RESTART);
+            double rarity = switch (activity.cause) {
+                case RESTART, OPERATION -> 1;
+                case LOAD -> Decay.MILD;
+                default -> Decay.STRONG;
+            };
+            return error.weight() * rarity * (isTypical ? 1 : Decay.STRONG);
+        }
+
+        String name() {
+            return error.text() + " " + activity.cause + " " + activity.operation;
+        }
+    }
+
+    /** @param operations each aimed at the role that its node must have */
+    public DiskErrors(List<AdminFault> operations) {
+        this.operations = operations;
+    }
+
+    private static List<FaultTemplate> errors(DrawContext context) {
+        return context.faults(fault -> fault.kind().impact() == Impact.MAY_END);
+    }
+
+    @Override
+    public double share(DrawContext context) {
+        double usual = context.elects() ? Share.DISK_ERRORS_BESIDE_CHAINS : Share.DISK_ERRORS;
+        return errors(context).isEmpty() || context.suddenCrashes().isEmpty()
+                ? 0
+                : usual * context.profile().crashYield();
+    }
+
+    @Override
+    public boolean suitsOneNode() {
+        return true;
+    }
+
+    @Override
+    public ClusterRequirements requirements(DrawContext usual) {
+        return new ClusterRequirements(usual.size(), Set.of(Need.DISK), Snapshots.ANY);
+    }
+
+    @Override
+    public void learn(Outcome any) throws IOException {
+        CrashRecord run = CrashRecord.read(any.run());
+        for (CrashRecord.Seen seen : run.seen()) {
+            String glob = seen.step().glob();
+            if (seen.step().operation().equals("write")) {
+                writes.merge(glob, seen.count(), Math::max);
+            } else if (seen.step().operation().equals("fsync")) {
+                synced.add(glob);
+                if (seen.cause() == null
+                        && seen.count()
+                                > any.took().toSeconds() * any.scenario().nodes()) {
+                    logs.add(glob);
+                }
+            }
+            if (seen.count() > 0) {
+                files.computeIfAbsent(Activity.of(seen.cause()), unused -> new HashSet<>())
+                        .add(glob);
+            }
+        }
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        List<Activity> activities = new ArrayList<>(List.of(Activity.LOAD, Activity.RESTART));
+        if (context.size() >= 3 && context.repertoire().removal() != null) {
+            activities.add(Activity.ABSENCE);
+        }
+        operations.stream()
+                .filter(one -> context.size() > 1 || one.target() == Target.Role.ONE)
+                .forEach(one -> activities.add(new Activity(Cause.OPERATION, one.operation())));
+        List<Meeting> meetings = errors(context).stream()
+                .flatMap(error -> activities.stream().map(activity -> new Meeting(error, activity)))
+                .toList();
+        List<Plan.Step> steps = new ArrayList<>();
+        for (int round = 0;
+                round < MOST_ROUNDS && context.cost(steps) <= context.profile().faultTime();
+                round++) {
+            round(context, context.choices().leastTried("error", meetings, Meeting::name, Meeting::weight), steps);
+        }
+        return new Draft(TrafficProfile.LASTING, steps);
+    }
+
+    private void round(DrawContext context, Meeting meeting, List<Plan.Step> steps) {
+        Choices choices = context.choices();
+        // After a failed fsync, the page cache shows data that the disk lacks, so it must go too.
+        FaultTemplate crash = Choices.preferring(context.suddenCrashes(), one -> one.kind() == FaultKind.UNSYNC_DROP)
+                .get(0);
+        AdminFault operation = operations.stream()
+                .filter(one -> one.operation().equals(meeting.activity.operation))
+                .findFirst()
+                .orElse(null);
+        String node = operation != null
+                ? context.nodeFor(operation)
+                : choices.chance(Chance.ERROR_AT_ALL_NODES) ? "all" : choices.any(context.nodes());
+        Fault error = context.aim(meeting.error.onFiles(glob(meeting, context)), node);
+        // A step that follows a crash begins once the nodes are up, which may be before they have a leader.
+        long writing = MOMENT + context.serving() - context.profile().restart();
+        When when = When.then(steps.isEmpty() ? MOMENT : writing);
+        long hold = choices.between(MOMENT, 2 * MOMENT);
+        long recovery = 0;
+        if (meeting.activity.equals(Activity.RESTART)) {
+            steps.add(when.inject(context.aim(crash, node), MOMENT / 2));
+            when = When.with(MOMENT * 3 / 4);
+            recovery = MOMENT
+                    + Math.max(context.profile().restart(), context.profile().nodeStart());
+            hold += recovery;
+        } else if (meeting.activity.equals(Activity.ABSENCE)) {
+            FaultTemplate removal = Objects.requireNonNull(context.repertoire().removal());
+            steps.add(when.inject(context.aim(removal, context.nodes().get(1)), context.scale()));
+            when = When.with(context.scale());
+        }
+        // The crash waits for no write and no operation, since the store may refuse both until it is restarted.
+        if (operation != null) {
+            Fault run = new AdminFault(operation.operation(), Target.of(node));
+            // The first run leaves files for the second to replace.
+            steps.add(when.inject(run, 1));
+            steps.add(When.then(2 * MOMENT).inject(error, hold));
+            steps.add(When.with(MOMENT / 8).inject(run, 1));
+            when = When.instead(hold + 2 * MOMENT);
+            if (choices.chance(Chance.OPERATION_AGAIN)) {
+                steps.add(When.with(hold + MOMENT).inject(run, 1));
+                when = When.instead(2 * MOMENT);
+            }
+        } else if (meeting.error.fails(Operation.FSYNC)) {
+            // A node that exits stays down until the crash.
+            steps.add(when.inject(error, 2 * hold + POWER_FAILURE));
+            when = When.instead(hold);
+        } else {
+            // A recovery may take longer than usual, and has ended once the store takes a write.
+            steps.add(when.inject(error, hold, recovery > 0 ? 1 : 0, hold + recovery));
+            when = When.then(writing);
+        }
+        steps.add(when.inject(context.aim(crash, "all"), 1));
+    }
+
+    /** Files that get many writes and are synced hold the data, so they weigh most. */
+    private String glob(Meeting meeting, DrawContext context) {
+        Set<String> changed = files.getOrDefault(meeting.activity, Set.of());
+        List<String> globs = new ArrayList<>(List.of(ALL_FILES));
+        writes.keySet().stream()
+                .filter(glob -> meeting.error.fails(Operation.READ) || changed.contains(glob))
+                .filter(glob -> !meeting.error.fails(Operation.FSYNC) || synced.contains(glob))
+                .filter(glob -> meeting.activity.cause != Cause.OPERATION || !logs.contains(glob))
+                .forEach(globs::add);
+        ToDoubleFunction<String> size =
+                glob -> Math.sqrt(1.0 + writes.getOrDefault(glob, 0L)) * (synced.contains(glob) ? 1 : Decay.STRONG);
+        return context.choices().leastTried(meeting.name(), globs, glob -> glob, size);
+    }
+}
