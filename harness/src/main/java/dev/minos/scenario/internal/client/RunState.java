@@ -30,7 +30,7 @@ public final class RunState {
     private volatile @Nullable RunningTally tally;
     private volatile boolean clientsShallStop;
     private volatile boolean enough;
-    private volatile boolean failed;
+
     private volatile String phase = "starting";
     private volatile long begunNanos;
     private volatile long faultsBegunNanos = createdNanos;
@@ -40,6 +40,7 @@ public final class RunState {
     private static final class Shared {
         private volatile Pace pace = new Pace(null);
         private volatile boolean interrupted;
+        private volatile boolean failed;
         private volatile boolean enough;
     }
 
@@ -134,13 +135,13 @@ public final class RunState {
         return shared.enough && !enough;
     }
 
-    /** A required guarantee is violated: nothing that the final checks find can change the outcome. */
+    /** A guarantee of one of the workloads is violated: nothing that the final checks find can change the outcome. */
     public void fail() {
-        failed = true;
+        shared.failed = true;
     }
 
     public boolean hasFailed() {
-        return failed;
+        return shared.failed;
     }
 
     /** Whether nothing more is to be broken, nor anything waited for. */

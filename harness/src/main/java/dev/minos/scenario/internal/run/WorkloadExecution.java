@@ -193,7 +193,9 @@ final class WorkloadExecution implements AutoCloseable {
             @Nullable RunningTally tally)
             throws IOException, InterruptedException {
         FinalChecks.Findings last = Objects.requireNonNull(findings);
-        List<String> untested = isEndedByAnother ? List.of("another workload ended the run early") : List.of();
+        List<String> untested = isEndedByAnother || (state.hasFailed() && state.isEndedByAnother())
+                ? List.of("another workload ended the run early")
+                : List.of();
         Observations found = cluster.collect(
                         Stream.concat(troubles.stream(), ofCluster.stream()).toList(), last.observations())
                 .and(Checks.ofUnusedModes(scenario.workload()))

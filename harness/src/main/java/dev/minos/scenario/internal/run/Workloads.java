@@ -21,13 +21,9 @@ record Workloads(List<WorkloadExecution> all) implements AutoCloseable {
         return all.subList(1, all.size());
     }
 
-    /** Makes the final checks. The nodes get the full time to recover unless every workload has failed. */
+    /** Makes the final checks. The nodes get the full time to recover unless a workload has failed. */
     void check(MachineLoad machine, @Nullable String obstacle) throws IOException, InterruptedException {
-        FinalChecks.Recovery recovery = new FinalChecks.Recovery(all.stream()
-                .filter(one -> !one.context().state().hasFailed())
-                .findFirst()
-                .orElse(first())
-                .finalChecks(machine));
+        FinalChecks.Recovery recovery = new FinalChecks.Recovery(first().finalChecks(machine));
         concurrently(one -> one.check(one.finalChecks(machine), recovery, obstacle));
     }
 
