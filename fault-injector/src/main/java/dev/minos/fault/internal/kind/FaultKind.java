@@ -86,6 +86,7 @@ public enum FaultKind {
     private static final Map<String, FaultKind> BY_VERB =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(FaultKind::verb, kind -> kind));
 
+    private final String verb = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final Parser parser;
     private final Impact impact;
     private final Remains remains;
@@ -135,7 +136,7 @@ public enum FaultKind {
     }
 
     public String verb() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return verb;
     }
 
     Parser parser() {

@@ -5,11 +5,11 @@ import dev.minos.fault.internal.kind.Mechanism;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,9 +122,8 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
             // Losing and reordering their messages costs nothing.
             return Set.of(Need.PACKETS);
         }
-        Set<Need> used = repertoire.faults().stream()
-                .flatMap(fault -> fault.needs().stream())
-                .collect(Collectors.toUnmodifiableSet());
+        Set<Need> used = EnumSet.noneOf(Need.class);
+        repertoire.faults().forEach(fault -> used.addAll(fault.needs()));
         if (choices.chance(
                 Math.pow((double) (profile.restart() + profile.failover()) / Millis.LEAST_CLUSTER_LIFE, 3))) {
             // The more a fault costs, the fewer clusters there are to take turns.

@@ -4,7 +4,9 @@ import dev.minos.fault.internal.kind.FaultKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The families of generated faults. The weights are estimates of how often a kind of fault triggers a bug, for the time
@@ -32,6 +34,8 @@ public enum FaultFamily {
     STRICT_DISK(0),
     /** Only on request, since few stores promise to survive it, and only at one node of a cluster. */
     DAMAGE(2, FaultKind.FLIP_BIT, FaultKind.TRUNCATE, FaultKind.TEAR, FaultKind.LOSE_FILE, FaultKind.COPY_CHUNK);
+
+    private static final Map<FaultKind, Optional<FaultFamily>> BY_KIND = new ConcurrentHashMap<>();
 
     private final double weight;
 
@@ -71,7 +75,11 @@ public enum FaultFamily {
 
     /** Empty for a kind that is never drawn. */
     static Optional<FaultFamily> of(FaultKind kind) {
-        return Arrays.stream(values()).filter(family -> family.has(kind)).findFirst();
+        return BY_KIND.computeIfAbsent(
+                kind,
+                unused -> Arrays.stream(values())
+                        .filter(family -> family.has(kind))
+                        .findFirst());
     }
 
     static boolean takesAMember(FaultKind kind) {

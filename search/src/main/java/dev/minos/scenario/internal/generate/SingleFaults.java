@@ -4,6 +4,7 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
@@ -12,8 +13,10 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -28,7 +31,7 @@ public final class SingleFaults implements Strategy {
     private static final int ATTEMPTS = 2;
 
     private final Set<String> struck = new HashSet<>();
-    private final List<FaultTemplate> drawn = new ArrayList<>();
+    private final Map<FaultKind, Integer> drawn = new EnumMap<>(FaultKind.class);
 
     private Stream<FaultTemplate> untried(DrawContext context) {
         Set<Need> needs = context.cluster().needs();
@@ -37,7 +40,9 @@ public final class SingleFaults implements Strategy {
 
     /** Faults that need what few clusters have come first, and then one of each family. */
     private Stream<FaultTemplate> untried(List<FaultTemplate> faults, Set<Need> scarce) {
-        List<FaultFamily> families = drawn.stream().map(FaultFamily::of).toList();
+        List<FaultFamily> families = drawn.keySet().stream()
+                .flatMap(kind -> FaultFamily.of(kind).stream())
+                .toList();
         return faults.stream()
                 .filter(fault -> !struck.contains(fault.verb()) && attempts(fault) < ATTEMPTS)
                 .sorted(Comparator.comparingInt(this::attempts)
@@ -51,8 +56,7 @@ public final class SingleFaults implements Strategy {
     }
 
     private int attempts(FaultTemplate fault) {
-        return (int)
-                drawn.stream().filter(other -> other.kind() == fault.kind()).count();
+        return drawn.getOrDefault(fault.kind(), 0);
     }
 
     /** The most needed family comes first. */
@@ -97,7 +101,7 @@ public final class SingleFaults implements Strategy {
             if (fault == null || (isOfKinds && !steps.isEmpty() && attempts(fault) > 0)) {
                 break;
             }
-            drawn.add(fault);
+            drawn.merge(fault.kind(), 1, Integer::sum);
             String node = context.nodes().get((attempts(fault) - 1) % context.size());
             long unit = fault.effect() == Effect.DEGRADES
                             || (context.size() == 1 && fault.effect().restarts())

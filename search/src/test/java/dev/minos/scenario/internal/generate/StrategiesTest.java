@@ -262,7 +262,8 @@ final class StrategiesTest {
         DrawContext context = generator.context(DISKS, LIGHT);
         Map.of(When.with(100), 1_600L + LIGHT.restart(), When.instead(100), 0L, When.then(100), 0L)
                 .forEach((when, expected) -> assertEquals(
-                        expected, context.overhang(List.of(stop, when.inject(pause, 300)), ClosingCrash.LATENT::contains)));
+                        expected,
+                        context.overhang(List.of(stop, when.inject(pause, 300)), ClosingCrash.LATENT::contains)));
     }
 
     @Test
