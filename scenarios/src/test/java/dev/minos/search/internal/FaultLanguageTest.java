@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.Nightly;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -83,6 +85,17 @@ final class FaultLanguageTest {
                     .forEach(fault -> missing.remove(FaultKind.nameOf(fault.line())));
             assertEquals(Set.of(), missing, "without " + without);
         }
+    }
+
+    @Test
+    void aSingleNodeGetsNoDiskErrorUnlessACrashFollows() {
+        Scope scope = scope(SimulatedStore.PRIMARY.on(1), Map.of(FaultFamily.KILL, "", FaultFamily.POWER, ""));
+        Set<String> verbs = new TreeSet<>(scope.entry().faults());
+        Nightly.suite(Repertoire.complete(Catalogue::scenario).forCluster(1, true), 1, Duration.ofHours(1))
+                .scenarios()
+                .forEach(scenario -> scenario.faults().forEach(fault -> verbs.add(FaultKind.nameOf(fault.line()))));
+        verbs.retainAll(Set.of("slow-fsync", "disk-error", "disk-full"));
+        assertEquals(Set.of("slow-fsync"), verbs);
     }
 
     @Test

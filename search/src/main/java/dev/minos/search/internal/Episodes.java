@@ -240,9 +240,9 @@ final class Episodes {
         DrawContext context = generator.context(Objects.requireNonNull(use.settings), profile);
         for (FaultTemplate template : context.faults()) {
             String obstacle = Futility.of(template.sample(nodes.get(0), nodes.get(nodes.size() - 1)), running);
-            // A fault without needs may only lack the other kind of network.
+            // A fault without needs may only lack the other kind of network. Maelstrom programs have one kind.
             if (obstacle != null
-                    && (!context.has(Need.PACKETS) || !template.needs().isEmpty())) {
+                    && (system.carriesMessages() || !context.has(Need.PACKETS) || !template.needs().isEmpty())) {
                 scope.exclude(template, obstacle);
             }
         }

@@ -107,11 +107,13 @@ public final class Scope {
                         && one.workload().kind().settingKeys().contains(ValueSize.KEY));
         Scenario clients = sample(workloads.values().iterator().next(), largest);
         List<FaultTemplate> faults = new ArrayList<>();
-        for (FaultTemplate template : FaultFamily.allTemplates()) {
+        boolean mayCrash = !wish.excluded().keySet().containsAll(Set.of(FaultFamily.KILL, FaultFamily.POWER));
+        for (FaultTemplate usual : FaultFamily.allTemplates()) {
+            FaultTemplate template = mayCrash ? usual : usual.withoutClosingCrash();
             String obstacle = wish.excluded().get(FaultFamily.of(template));
             if (obstacle == null) {
                 obstacle = template.leastNodes() > largest
-                        ? "needs more nodes"
+                        ? "needs more nodes" + (template.equals(usual) ? "" : ", or kill or power to restart the store")
                         : obstacle(sample(template, largest), clients);
             }
             if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {

@@ -16,7 +16,7 @@ import java.util.Objects;
 
 /** Draws the number and the rate of clients from their declared ranges, unless the faults need certain traffic. */
 record ClientChoices(DrawContext context, Strategy.Draft draft) {
-    /** Under faults, more would starve the nodes that restart, or leave too long a history. */
+    /** Under faults, more requests per second would starve the nodes that restart, or leave too long a history. */
     private static final int MOST_REQUESTS = 600;
 
     private static final int LONGEST_CLOSED_LOOP_MILLIS = 10_000;

@@ -49,7 +49,7 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
     /** The largest value in bytes, if the store takes it; 0 for values without padding. */
     int valueBytes(Workload clients) {
         TrafficProfile traffic = draft.traffic();
-        // Larger ones would spoil the timing of elections, or the rate of writes.
+        // Values beyond a page would spoil the timing of elections, or the rate of writes.
         boolean isQuick =
                 traffic == TrafficProfile.SPREAD || traffic == TrafficProfile.FILLING || mayLeaveANodeBehind();
         if (traffic == TrafficProfile.IMPATIENT

@@ -64,7 +64,7 @@ public enum FaultFamily {
     }
 
     List<FaultTemplate> among(List<FaultTemplate> faults) {
-        return faults.stream().filter(templates::contains).toList();
+        return faults.stream().filter(fault -> of(fault) == this).toList();
     }
 
     public static List<FaultTemplate> allTemplates() {

@@ -103,6 +103,11 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         return new FaultTemplate(kind, shape, text.replace("{files}", glob), effect, weight, leastNodes);
     }
 
+    /** Returns the fault for episodes that end without a crash. A node may refuse all work after an I/O error, so it needs replicas. */
+    public FaultTemplate withoutClosingCrash() {
+        return kind.impact() == Impact.MAY_END ? new FaultTemplate(kind, shape, text, effect, weight, 3) : this;
+    }
+
     /** Returns whether it is an I/O error of this request. */
     public boolean fails(DiskTrouble.Operation request) {
         return kind == FaultKind.DISK_ERROR && text.contains(request.name().toLowerCase(Locale.ROOT));

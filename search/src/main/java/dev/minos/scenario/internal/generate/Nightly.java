@@ -24,7 +24,8 @@ public final class Nightly {
 
     /** About as many scenarios as fit into the time. */
     public static Suite suite(Repertoire repertoire, long seed, Duration time) {
-        Generator generator = new Generator(repertoire, seed);
+        List<FaultTemplate> faults = repertoire.faults().stream().map(FaultTemplate::withoutClosingCrash).toList();
+        Generator generator = new Generator(repertoire.withFaults(faults), seed);
         long rounds = Math.max(1, time.dividedBy(ROUND));
         List<Scenario> scenarios = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {

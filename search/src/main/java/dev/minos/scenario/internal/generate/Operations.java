@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 
 /** One of the store's own operations meets a fault, which strikes while it runs or just before. */
 public final class Operations implements Strategy {
-    /** Crashes weigh most: an operation that rewrites files must be atomic.  */
+    /** Crashes weigh most: an operation that rewrites files must be atomic. */
     private static final Map<FaultFamily, Double> STRIKES =
             Map.of(FaultFamily.KILL, 3.0, FaultFamily.POWER, 3.0, FaultFamily.PARTITION, 2.0, FaultFamily.PAUSE, 1.0);
 
@@ -39,7 +40,10 @@ public final class Operations implements Strategy {
 
     /** Prolongs each operation that has an undo, so that the store has reacted to it and taken writes before that. */
     public static Plan lasting(Plan plan, Predicate<AdminFault> hasUndo, long failover) {
-        return new Plan(plan.steps().stream()
+        // An operation that replaces an earlier run of itself would be undone twice.
+        Plan once = plan.retain(step -> step.start() != Plan.Start.INSTEAD
+                || !(step.fault() instanceof AdminFault operation && hasUndo.test(operation)));
+        return new Plan(once.steps().stream()
                 .map(step -> {
                     long hold = Math.max(step.hold().toMillis(), failover * 3 / 2);
                     return step.fault() instanceof AdminFault operation && hasUndo.test(operation)
@@ -89,11 +93,13 @@ public final class Operations implements Strategy {
         List<FaultTemplate> strikes = context.anytimeFaults(fault -> !fault.takesAMember());
         List<Plan.Step> steps = new ArrayList<>(steps(context, next, strikes));
         Choices choices = context.choices();
+        // After an I/O error, a store may refuse the write that another run would wait for.
+        boolean takesWrites = steps.stream().noneMatch(step -> FaultKind.of(step.fault()).impact() == Impact.MAY_END);
         if (choices.chance(Chance.SECOND_OPERATION)) {
             AdminFault second = choices.any(possible(context));
             Fault aimed = new AdminFault(second.operation(), Target.of(context.nodeFor(second)));
             steps.add(When.with(choices.between(1, 100)).inject(aimed, 1));
-        } else if (next.target() == Target.Role.ONE && choices.chance(Chance.OPERATION_AGAIN)) {
+        } else if (next.target() == Target.Role.ONE && choices.chance(Chance.OPERATION_AGAIN) && takesWrites) {
             // The next run meets what the interrupted one has left.
             Fault again = steps.get(steps.get(0).fault() instanceof AdminFault ? 0 : 1)
                     .fault();

@@ -24,6 +24,7 @@ enum Cause {
                     case ADMIN, SNAPSHOT, PURGE -> OPERATION;
                     case KILL, STOP, UNSYNC_DROP, TORN_WRITE ->
                         fault.evidence().containsKey(FileStep.EVIDENCE) ? CRASH_POINT : RESTART;
+                    case RESTART, ROLL -> RESTART;
                     case SLOW_FSYNC, SLOW, CLOCK -> LOAD;
                     default -> ABSENCE;
                 };

@@ -166,10 +166,13 @@ public final class DiskErrors implements Strategy {
                 .filter(one -> one.operation().equals(meeting.activity.operation))
                 .findFirst()
                 .orElse(null);
+        // An error at all nodes may end only the leader, and so cause a failover.
+        boolean mayHitAll = CrashPlan.mayLoseAnyNode(context, context.repertoire().promises());
         String node = operation != null
                 ? context.nodeFor(operation)
-                : choices.chance(Chance.ERROR_AT_ALL_NODES) ? "all" : choices.any(context.nodes());
-        Fault error = context.aim(meeting.error.onFiles(glob(meeting, context)), node);
+                : mayHitAll && choices.chance(Chance.ERROR_AT_ALL_NODES) ? "all" : choices.any(context.nodes());
+        String glob = glob(meeting, context);
+        Fault error = context.aim(meeting.error.onFiles(glob), node);
         // A step that follows a crash begins once the nodes are up, which may be before they have a leader.
         long writing = MOMENT + context.serving() - context.profile().restart();
         When when = When.then(steps.isEmpty() ? MOMENT : writing);
@@ -191,11 +194,14 @@ public final class DiskErrors implements Strategy {
             Fault run = new AdminFault(operation.operation(), Target.of(node));
             // The first run leaves files for the second to replace.
             steps.add(when.inject(run, 1));
-            steps.add(When.then(2 * MOMENT).inject(error, hold));
+            // A node whose log was not synced must not recover from the page cache, so it stays down until the crash.
+            boolean lasts = meeting.error.fails(Operation.FSYNC) && glob.equals(ALL_FILES);
+            steps.add(When.then(2 * MOMENT).inject(error, lasts ? 2 * hold + POWER_FAILURE : hold));
             steps.add(When.with(MOMENT / 8).inject(run, 1));
             when = When.instead(hold + 2 * MOMENT);
-            if (choices.chance(Chance.OPERATION_AGAIN)) {
-                steps.add(When.with(hold + MOMENT).inject(run, 1));
+            if (choices.chance(Chance.OPERATION_AGAIN) && !lasts) {
+                // A 'with' step would wait for the run that the store refuses, and be skipped along with the crash.
+                steps.add(When.instead(hold + MOMENT).inject(run, 1));
                 when = When.instead(2 * MOMENT);
             }
         } else if (meeting.error.fails(Operation.FSYNC)) {

@@ -59,8 +59,20 @@ final class DiskErrorsTest {
     @Test
     void anOperationMeetsErrorsInItsOwnFilesAndNotInTheLog() {
         assertTrue(isDrawn("fsync MAIN/\\*[^;]*; with [^;]*admin checkpoint n1"), plans::toString);
-        assertTrue(isDrawn("disk-[^;]*(; with [^;]*admin checkpoint n1){2}"), plans::toString);
+        assertTrue(isDrawn("disk-[^;]*; with [^;]*admin checkpoint n1; instead [^;]*admin checkpoint n1"), plans::toString);
         assertFalse(isDrawn("log.*admin"), plans::toString);
+    }
+
+    @Test
+    void aStoreThatLosesWritesInAFailoverGetsNoErrorAtAllNodes() {
+        Generator generator = CrashPointsTest.generator(new Promises(true, 1, Set.of(Promises.Hazard.CRASH)));
+        ClusterSettings three = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
+        plans.clear();
+        for (int number = 0; number < 16; number++) {
+            plans.addAll(generator.draw(number, three, SPEED, new DiskErrors(List.of())::draw).scenario().plan().lines());
+        }
+        assertTrue(isDrawn("disk-error follower"), plans::toString);
+        assertFalse(isDrawn("disk-(error|full) all"), plans::toString);
     }
 
     @Test
