@@ -47,6 +47,11 @@ install() {
   "$source/.ci/fetch-docker" "$MINOS_DOCKER" || echo "could not fetch Docker; what needs it will say so"
   mkdir "$work/bin"
   printf '#!/bin/sh\nexec micromamba run -p "%s" eslint "$@"\n' "$work/eslint" >"$work/bin/eslint" && chmod +x "$work/bin/eslint"
+  # The checks start thousands of Python processes, and the shim of a version manager makes each start five times as costly.
+  local python
+  if python=$(python3 -c 'import sys; print(sys.executable)'); then
+    printf '#!/bin/sh\nexec "%s" "$@"\n' "$python" >"$work/bin/python3" && chmod +x "$work/bin/python3"
+  fi
   PATH=$work/consul/bin:$work/bin:$PATH
   command -v java && command -v mvn && command -v git
 }
