@@ -49,7 +49,7 @@ record LocalProcesses(Store store) implements Place {
         String launch = description.traits().launch();
         // A status check, a driver or an operation may name a fixed place, too.
         String file = description.text().replaceAll("(?m)(^|\\s)#.*", "");
-        return launch.contains("{peers}")
+        return (launch.contains("{peers}") || fixedNodes() == 1)
                 && (launch.contains("{data}") || launch.contains("{home}"))
                 && (description.needsNamespaces()
                         || !POSSIBLE_PORT.matcher(launch).find())

@@ -13,8 +13,9 @@ final class LocalProcessesTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private boolean isolatesClusters(String arguments) throws IOException {
-        Path file = Files.writeString(directory.resolve("store.yaml"), """
+    private boolean isolatesClusters(String arguments, String... moreLines) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("store.yaml"), """
                 # Comments do not count: {peers}, localhost:8001
                 name: store
                 description: Is never started, with {peers} or {data}.
@@ -25,7 +26,7 @@ final class LocalProcessesTest {
                   write: {put: '/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
                 peers: {each: '{id}'}
                 command: [sh, -c, 'store --id={number} %s']
-                """.formatted(arguments));
+                """.formatted(arguments) + String.join("\n", moreLines));
         return Places.of(file.toString()).isolatesClusters();
     }
 
@@ -34,6 +35,7 @@ final class LocalProcessesTest {
         assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build --wal={home}/wal/{id}"));
         assertTrue(isolatesClusters("--data={data} --peers={peers} --plugins=/tmp/build-1001/2048/lib"));
 
+        assertTrue(isolatesClusters("--data={data}", "nodes: 1"));
         assertFalse(isolatesClusters("--data={data}"));
         assertFalse(isolatesClusters("--peers={peers}"));
         assertFalse(isolatesClusters("--data={data} --peers={peers} --metrics=900{number}"));
