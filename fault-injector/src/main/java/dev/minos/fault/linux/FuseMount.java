@@ -22,6 +22,7 @@ public final class FuseMount implements AutoCloseable {
 
     private final Path target;
     private final Descriptor device;
+    private boolean isMounted = true;
 
     private FuseMount(Path target, Descriptor device) {
         this.target = target;
@@ -54,9 +55,10 @@ public final class FuseMount implements AutoCloseable {
      * is removed in any case, and remaining users are disconnected when this is closed.
      */
     public boolean unmount() throws IOException {
-        for (int i = 0; ; i++) {
+        for (int i = 0; isMounted; i++) {
             try {
                 Libc.umount2(target.toString(), i < TRIES ? 0 : MNT_DETACH);
+                isMounted = false;
                 return i < TRIES;
             } catch (LastErrorException e) {
                 if (e.getErrorCode() != EBUSY || i >= TRIES) {
@@ -65,6 +67,7 @@ public final class FuseMount implements AutoCloseable {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
+        return true;
     }
 
     /** Closes the device; remaining users of the file system get errors. */
