@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.generate.Nightly;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.Nightly;
+import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;

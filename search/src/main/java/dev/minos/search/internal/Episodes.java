@@ -242,7 +242,9 @@ final class Episodes {
             String obstacle = Futility.of(template.sample(nodes.get(0), nodes.get(nodes.size() - 1)), running);
             // A fault without needs may only lack the other kind of network. Maelstrom programs have one kind.
             if (obstacle != null
-                    && (system.carriesMessages() || !context.has(Need.PACKETS) || !template.needs().isEmpty())) {
+                    && (system.carriesMessages()
+                            || !context.has(Need.PACKETS)
+                            || !template.needs().isEmpty())) {
                 scope.exclude(template, obstacle);
             }
         }

@@ -49,8 +49,10 @@ record ClientChoices(DrawContext context, Strategy.Draft draft) {
         } else if (!isFree()) {
             return usual.groups();
         }
-        boolean needsWork = draft.steps().stream()
-                .anyMatch(step -> step.trigger() != null && step.trigger().event() == Trigger.Event.FILE);
+        boolean needsWork = draft.traffic() == TrafficProfile.LASTING
+                || draft.steps().stream()
+                        .anyMatch(
+                                step -> step.trigger() != null && step.trigger().event() == Trigger.Event.FILE);
         List<Crowd> crowds = Choices.preferring(List.of(Crowd.values()), crowd -> crowd != Crowd.IDLE || !needsWork);
         return switch (choices.leastTried(
                 draft.steps().isEmpty() ? "clients" : "clients under faults", crowds, Crowd::name, crowd -> 1)) {

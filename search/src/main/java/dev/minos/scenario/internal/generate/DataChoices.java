@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
@@ -116,8 +117,10 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
     /** Lasting traffic mostly has the optional features, since retired and padded keys fill pages that stay untouched. */
     private boolean uses(String feature, double odds) {
         boolean lasts = draft.traffic() == TrafficProfile.LASTING;
-        return !context.choices()
-                .either(subject((lasts ? "lasting without " : "without ") + feature), lasts ? 2 : odds);
+        boolean hasErrors = draft.steps().stream()
+                .anyMatch(step -> FaultKind.of(step.fault()).impact() == Impact.MAY_END);
+        double ratio = !lasts ? odds : 1 / (hasErrors ? Decay.RARE : Decay.HALF);
+        return !context.choices().either(subject("without " + feature + " at " + ratio), ratio);
     }
 
     private int draw(Range range) {

@@ -24,7 +24,9 @@ public final class Nightly {
 
     /** About as many scenarios as fit into the time. */
     public static Suite suite(Repertoire repertoire, long seed, Duration time) {
-        List<FaultTemplate> faults = repertoire.faults().stream().map(FaultTemplate::withoutClosingCrash).toList();
+        List<FaultTemplate> faults = repertoire.faults().stream()
+                .map(FaultTemplate::withoutClosingCrash)
+                .toList();
         Generator generator = new Generator(repertoire.withFaults(faults), seed);
         long rounds = Math.max(1, time.dividedBy(ROUND));
         List<Scenario> scenarios = new ArrayList<>();

@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
@@ -94,7 +94,8 @@ public final class Operations implements Strategy {
         List<Plan.Step> steps = new ArrayList<>(steps(context, next, strikes));
         Choices choices = context.choices();
         // After an I/O error, a store may refuse the write that another run would wait for.
-        boolean takesWrites = steps.stream().noneMatch(step -> FaultKind.of(step.fault()).impact() == Impact.MAY_END);
+        boolean takesWrites =
+                steps.stream().noneMatch(step -> FaultKind.of(step.fault()).impact() == Impact.MAY_END);
         if (choices.chance(Chance.SECOND_OPERATION)) {
             AdminFault second = choices.any(possible(context));
             Fault aimed = new AdminFault(second.operation(), Target.of(context.nodeFor(second)));

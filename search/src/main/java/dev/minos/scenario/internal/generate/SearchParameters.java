@@ -12,7 +12,7 @@ public interface SearchParameters {
         double LEAST_LOAD = 0.25;
         double LEAST = 0.01;
         double BYSTANDER_UNTRIED = 0.05;
-        double CHAINS = 0.9;
+        double CHAINS = 1.1;
         double CHAINS_WITHOUT_LEADER = 0.25;
         double OTHER_SIZES = 0.12;
         double DISKS_OR_CLOCKS = 0.25;
@@ -22,7 +22,7 @@ public interface SearchParameters {
         double CONTENTION_AT_PRIMARY = 0.4;
         double CONTENTION = 0.14;
         double EXTREMES_BESIDE_CHAINS = 0.2;
-        double EXTREMES = 0.3;
+        double EXTREMES = 0.36;
         double MOST_CONTENTION = 0.8;
         double CONTENTION_GROWTH = 1.3;
         double LAG_UNTRIED = 0.2;
@@ -31,8 +31,8 @@ public interface SearchParameters {
         double OPERATIONS_BESIDE_CHAINS = 0.07;
         double OPERATIONS = 0.15;
         double OUTAGES_UNTRIED = 0.7;
-        double OUTAGES_BESIDE_CHAINS = 0.15;
-        double OUTAGES = 0.4;
+        double OUTAGES_BESIDE_CHAINS = 0.22;
+        double OUTAGES = 0.5;
         double UNTRIED_FAULTS = 0.45;
         double UNMET_PAIRS = 0.2;
         double UPGRADES = 0.45;

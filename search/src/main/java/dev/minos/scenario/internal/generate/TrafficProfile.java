@@ -72,7 +72,7 @@ public enum TrafficProfile {
                 case BURST -> ofRegisters ? new Range(key, 2, 2, 2) : new Range(key, 4, 4, 4);
                 case DENSE -> new Range(key, range.least(), 4, 12);
                 case SPREAD -> ofRegisters ? new Range(key, 4, 24, 60) : new Range(key, 4, 8, 24);
-                case FILLING, LASTING, TRICKLING -> ofRegisters ? new Range(key, 30, 200, range.most()) : range;
+                case FILLING, LASTING, TRICKLING -> ofRegisters ? new Range(key, 30, 200, 300) : range;
                 default -> range;
             };
         }

@@ -180,7 +180,9 @@ final class CrashPlan {
         String line = Objects.requireNonNullElse(fault.intent(), fault.fault());
         return Fault.parse(NUMBERED_NODE
                 .matcher(line)
-                .replaceAll(node -> context.nodes().contains(node.group()) ? node.group() : context.size() == 1 ? "n1" : node.group(1) + 1));
+                .replaceAll(node -> context.nodes().contains(node.group())
+                        ? node.group()
+                        : context.size() == 1 ? "n1" : node.group(1) + 1));
     }
 
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */

@@ -167,7 +167,8 @@ public final class DiskErrors implements Strategy {
                 .findFirst()
                 .orElse(null);
         // An error at all nodes may end only the leader, and so cause a failover.
-        boolean mayHitAll = CrashPlan.mayLoseAnyNode(context, context.repertoire().promises());
+        boolean mayHitAll =
+                CrashPlan.mayLoseAnyNode(context, context.repertoire().promises());
         String node = operation != null
                 ? context.nodeFor(operation)
                 : mayHitAll && choices.chance(Chance.ERROR_AT_ALL_NODES) ? "all" : choices.any(context.nodes());

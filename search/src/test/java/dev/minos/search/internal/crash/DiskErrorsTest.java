@@ -59,7 +59,9 @@ final class DiskErrorsTest {
     @Test
     void anOperationMeetsErrorsInItsOwnFilesAndNotInTheLog() {
         assertTrue(isDrawn("fsync MAIN/\\*[^;]*; with [^;]*admin checkpoint n1"), plans::toString);
-        assertTrue(isDrawn("disk-[^;]*; with [^;]*admin checkpoint n1; instead [^;]*admin checkpoint n1"), plans::toString);
+        assertTrue(
+                isDrawn("disk-[^;]*; with [^;]*admin checkpoint n1; instead [^;]*admin checkpoint n1"),
+                plans::toString);
         assertFalse(isDrawn("log.*admin"), plans::toString);
     }
 
@@ -69,7 +71,11 @@ final class DiskErrorsTest {
         ClusterSettings three = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
         plans.clear();
         for (int number = 0; number < 16; number++) {
-            plans.addAll(generator.draw(number, three, SPEED, new DiskErrors(List.of())::draw).scenario().plan().lines());
+            plans.addAll(generator
+                    .draw(number, three, SPEED, new DiskErrors(List.of())::draw)
+                    .scenario()
+                    .plan()
+                    .lines());
         }
         assertTrue(isDrawn("disk-error follower"), plans::toString);
         assertFalse(isDrawn("disk-(error|full) all"), plans::toString);
