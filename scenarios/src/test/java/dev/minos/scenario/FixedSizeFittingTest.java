@@ -87,7 +87,7 @@ final class FixedSizeFittingTest {
             }
         }
         assertTrue(verbs.containsAll(Set.of("kill", "pause", "stop")), verbs::toString);
-        verbs.removeAll(Set.of("kill", "pause", "stop", "strobe", "clock"));
+        verbs.removeAll(Set.of("kill", "pause", "stop", "restart", "roll", "strobe", "cpu", "clock"));
         verbs.removeAll(Set.of("unsync-drop", "torn-write", "slow-fsync", "disk-full", "disk-error"));
         assertEquals(Set.of(), verbs);
     }
