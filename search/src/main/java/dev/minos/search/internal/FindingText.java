@@ -52,8 +52,8 @@ public final class FindingText {
         lines.add("  summary  " + run.resolve(SUMMARY));
         group.episodes().stream().skip(1).forEach(other -> lines.add("  also in  " + other.run()));
         String file = ReplayLine.word(knownFile);
-        lines.add("  accept   cat " + ReplayLine.word(run.resolve(SNIPPET)) + " >> " + file
-                + "   # then fill in its reason, and search with --known " + file);
+        lines.add("  accept   cat " + ReplayLine.word(run.resolve(SNIPPET)) + " >> " + file);
+        lines.add("           then fill in its reason, and search with --known " + file);
         return lines;
     }
 

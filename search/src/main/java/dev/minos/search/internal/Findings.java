@@ -11,7 +11,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.failure.FailureKind;
-import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
@@ -72,7 +72,7 @@ final class Findings {
         }
         Path run = results.get(0).directory();
         List<String> faults = new ArrayList<>();
-        RunEvents.read(run).strikes().forEach(strike -> faults.add(strike.fault()));
+        FaultWindow.struck(run).forEach(fault -> faults.add(fault.fault()));
         boolean hasOldDamage = results.stream()
                 .flatMap(result -> result.observations().storeFailureReasons().stream())
                 .anyMatch(clause -> clause.kind() == Clause.Kind.CHANGED_KEY);

@@ -118,12 +118,12 @@ public record KnownFindings(List<Known> entries) {
                 .findFirst();
     }
 
-    /** Returns the symptoms that no entry lists. Known lost writes also explain the anomalies of their run. */
+    /** Returns the symptoms that no entry lists. Known lost writes also explain the anomalies that they can cause. */
     List<FailureKind> without(List<FailureKind> symptoms) {
         boolean hasKnownLoss = symptoms.get(0).equals(FailureKind.LOST_WRITES)
                 && listing(FailureKind.LOST_WRITES.key()).isPresent();
         return symptoms.stream()
-                .filter(kind -> listing(kind.key()).isEmpty() && !(hasKnownLoss && kind.isWrongData()))
+                .filter(kind -> listing(kind.key()).isEmpty() && !(hasKnownLoss && kind.mayFollowLoss()))
                 .toList();
     }
 }

@@ -185,6 +185,15 @@ final class FindingsTest {
     }
 
     @Test
+    void knownLostWritesCoverOnlyWhatALossCanCause(@TempDir Path out) throws Exception {
+        KnownFindings known = known(out, KNOWN.replace("consistent/order", "lost-writes"));
+        List<FailureKind> symptoms = new ArrayList<>(List.of(FailureKind.LOST_WRITES));
+        Stream.of("order", "lost-element", "dependency-cycle", "invented-value", "G1a")
+                .forEach(name -> symptoms.add(new FailureKind(FailureKind.Category.ANOMALY, "m/" + name, name, "m")));
+        assertEquals(symptoms.subList(4, 6), known.without(symptoms));
+    }
+
+    @Test
     void aKnownFindingBesideAnotherFailureCountsAsSeen(@TempDir Path out) throws Exception {
         FailureKind stall = new FailureKind(FailureKind.Category.STALL, "stall", "a stall", null);
         SearchRecord search = search(out, KNOWN, List.of(KIND, stall), "kill");

@@ -77,6 +77,12 @@ public record FailureKind(
         return mode != null || category == Category.LOST_WRITES;
     }
 
+    /** Whether it is an anomaly that lost writes can cause. */
+    public boolean mayFollowLoss() {
+        String family = mode == null ? "" : key.substring(mode.length() + 1);
+        return category == Category.STALENESS_BOUND || family.equals("order") || AnomalyKind.familyMayFollowLoss(family);
+    }
+
     public boolean isCrash() {
         return category == Category.CRASH_LINE || category == Category.EXIT;
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -55,6 +56,14 @@ public record FaultWindow(
             }
         }
         return joined(lines.stream().map(line -> of(line, Long.MAX_VALUE)).toList());
+    }
+
+    /** Returns the first line of each fault of a run that {@link #tookEffect}, even if it could not be healed. */
+    public static List<FaultWindow> struck(Path run) throws IOException {
+        Set<Integer> seen = new HashSet<>();
+        return steps(new RunDirectory(run).faults()).stream()
+                .filter(step -> step.tookEffect() && seen.add(step.id))
+                .toList();
     }
 
     private static List<FaultWindow> joined(List<FaultWindow> steps) {

@@ -51,6 +51,10 @@ public enum AnomalyKind {
         return Objects.requireNonNullElse(of(name).family, name);
     }
 
+    public static boolean familyMayFollowLoss(String family) {
+        return family.equals(CYCLE.family) || of(family).mayFollowLoss;
+    }
+
     /** Lost writes cannot invent or corrupt data. */
     public static boolean mayFollowLoss(Anomaly anomaly) {
         return of(anomaly.name()).mayFollowLoss;
