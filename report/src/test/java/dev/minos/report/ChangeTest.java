@@ -98,6 +98,14 @@ class ChangeTest {
     }
 
     @Test
+    void aPassWithOneOfTwoLikeFaultsIsNoFix() throws IOException {
+        Path then = Fixtures.forbidden(directory.resolve("then"));
+        String lines = Files.readString(then.resolve("faults.jsonl"));
+        Files.writeString(then.resolve("faults.jsonl"), lines + lines.replace("\"id\":1", "\"id\":2"));
+        assertTrue(page(then, Fixtures.repaired(directory.resolve("now"))).contains("undecided. The faults differ"));
+    }
+
+    @Test
     void aReplayThatNeverRanIsNotCounted() throws IOException {
         Path replays = directory.resolve("replays");
         asReplay(Fixtures.forbidden(replays.resolve("a")), "-1");

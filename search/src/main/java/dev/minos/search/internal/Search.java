@@ -369,8 +369,9 @@ public final class Search {
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         judged.gatherClusterFiles();
         if (!judged.hasFailed()) {
-            List<String> names =
-                    retried.getOrDefault(next.author() == null ? ScenarioYaml.text(next.fitted()) : "", List.of());
+            // A scenario that passed without one of its faults says nothing about its finding.
+            boolean isRetry = next.author() == null && events.strikes().size() >= next.fitted().plan().steps().size();
+            List<String> names = retried.getOrDefault(isRetry ? ScenarioYaml.text(next.fitted()) : "", List.of());
             record(judged.entry(episodes.profile(), events, crashes, gap, null, names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return null;

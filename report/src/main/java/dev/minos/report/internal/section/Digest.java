@@ -4,15 +4,13 @@ import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** What one run comes down to, for putting runs side by side. */
 public record Digest(
@@ -35,19 +33,15 @@ public record Digest(
                 traffic.labels(),
                 run.servedSeconds(),
                 answered(run),
-                FaultWindow.steps(new RunDirectory(runDirectory).faults()).stream()
-                        .filter(FaultWindow::inForce)
-                        .toList());
+                FaultWindow.struck(runDirectory));
     }
 
-    /** Returns the faults that struck in this run but not in the other. A role may fall to another node there. */
+    /** Returns the faults that struck less often in the other run. A role may fall to another node there. */
     public List<String> faultsMissingIn(Digest other) {
-        Set<String> theirs = other.faults.stream().map(Digest::intent).collect(Collectors.toSet());
-
+        List<String> theirs = new ArrayList<>(other.faults.stream().map(Digest::intent).toList());
         return faults.stream()
-                .filter(fault -> !theirs.contains(intent(fault)) && !theirs.contains(withoutSeed(fault.fault())))
+                .filter(fault -> !theirs.remove(intent(fault)) && !theirs.remove(withoutSeed(fault.fault())))
                 .map(Digest::intent)
-                .distinct()
                 .toList();
     }
 
