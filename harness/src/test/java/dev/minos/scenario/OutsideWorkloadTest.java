@@ -16,6 +16,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.output.JUnitXml;
+import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -341,7 +342,13 @@ public final class OutsideWorkloadTest {
         assertEquals("rw", mode.at("/anomalies/0/evidence/1/edge").asText());
         assertEquals(10, mode.path("anomalies").size());
         assertEquals("12 G2-item", mode.at("/details/found/0").asText());
+        Files.writeString(
+                result.directory().resolve("faults.jsonl"),
+                "{\"phase\":\"installed\",\"fault\":\"unsync-drop n1\",\"evidence\":{\"disk\":\"a strict disk\"}}\n");
         String xml = JUnitXml.of("suite", List.of(result), Map.of());
+        String disk = "The failure may need a strict disk.";
+        assertEquals(disk, RunJson.tree(result).at("/diskFaults/1").asText());
+        assertTrue(xml.contains(disk), xml);
         assertTrue(
                 xml.contains("type=\"G2-item\"") && xml.contains("second before first") && !xml.contains("<other>"),
                 xml);

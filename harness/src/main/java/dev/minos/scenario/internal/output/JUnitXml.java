@@ -6,6 +6,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,7 +88,8 @@ public final class JUnitXml {
 
     private static Case ofRun(RunResult result) {
         String problem = problem(result.conclusion());
-        String inside = (problem.isEmpty() ? "" : element(problem, result.sentence(), List.of())) + output(result);
+        List<String> disks = DiskFaults.of(result.directory(), RunVerdict.of(result));
+        String inside = (problem.isEmpty() ? "" : element(problem, result.sentence(), "", disks)) + output(result);
         double millis = result.took().toMillis();
         return new Case(result.scenario().name(), "as expected", millis, problem, inside);
     }

@@ -20,6 +20,7 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.client.Pace;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
@@ -73,6 +74,8 @@ public final class RunJson {
         RunVerdict.of(result)
                 .checks()
                 .forEach(check -> root.withArrayProperty("checks").add(RunFiles.fields(check)));
+        DiskFaults.of(result.directory(), RunVerdict.of(result))
+                .forEach(text -> root.withArrayProperty("diskFaults").add(text));
         ArrayNode unexplained = root.putArray("unexplainedResponses");
         result.unexplained().forEach(one -> unexplained.add(RunFiles.fields(one)));
         ObjectNode modes = root.putObject("modes");

@@ -3,6 +3,10 @@ package dev.minos.scenario.internal.result;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.Reason;
+import dev.minos.scenario.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +23,17 @@ public final class DiskFaults {
             FaultKind.DISK_ERROR, "got an I/O error");
 
     private DiskFaults() {}
+
+    /** Returns the {@link #sentences} of a run if the store failed it. */
+    public static List<String> of(Path run, RunVerdict verdict) {
+        try {
+            return verdict.isStoreFailure()
+                    ? sentences(FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE))
+                    : List.of();
+        } catch (IOException unreadable) {
+            return List.of("The faults cannot be read: " + Reason.of(unreadable));
+        }
+    }
 
     /** A sentence for each of the last crash points, for the last power failure, and for the disk that they assume. */
     public static List<String> sentences(List<FaultWindow> all) {

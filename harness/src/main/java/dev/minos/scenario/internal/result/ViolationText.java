@@ -7,7 +7,6 @@ import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Reason;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.status.NodeTrack;
 import java.io.IOException;
@@ -61,9 +60,7 @@ public final class ViolationText {
                 lines.add("nodes at the end, each with its most frequent error and the log lines that only it has:");
                 NodeRow.of(directory, history(directory)).forEach(row -> lines.addAll(row.lines()));
             }
-            List<String> faults = verdict.isStoreFailure()
-                    ? DiskFaults.sentences(FaultWindow.read(new RunDirectory(directory).faults(), Long.MAX_VALUE))
-                    : List.of();
+            List<String> faults = DiskFaults.of(directory, verdict);
             if (!faults.isEmpty()) {
                 lines.add("crash points and disk faults:");
                 faults.forEach(text -> lines.add("  - " + AnomalyText.plain(text)));
