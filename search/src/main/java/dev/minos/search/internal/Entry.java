@@ -202,35 +202,15 @@ public record Entry(
         Finding replayed(Reproduction other, boolean isReproduced, boolean isMinimal) {
             List<String> kinds = FaultKinds.ofPlan(other.withoutFaults() ? List.of() : other.plan());
             boolean isShown = (isReproduced || other.withoutFaults()) && faults.containsAll(kinds);
-            return new Finding(
-                    key,
-                    description,
-                    sentence,
-                    counterexample,
-                    run,
-                    afterMillis,
-                    other,
-                    cause,
-                    symptoms,
-                    isShown ? kinds : faults,
-                    isShown && isMinimal,
-                    known);
+            return with(other, isShown ? kinds : faults, isShown && isMinimal, known);
         }
 
         Finding knownAs(String name) {
-            return new Finding(
-                    key,
-                    description,
-                    sentence,
-                    counterexample,
-                    run,
-                    afterMillis,
-                    reproduction,
-                    cause,
-                    symptoms,
-                    faults,
-                    minimal,
-                    name);
+            return with(reproduction, faults, minimal, name);
+        }
+
+        private Finding with(Reproduction other, List<String> kinds, boolean isMinimal, String name) {
+            return new Finding(key, description, sentence, counterexample, run, afterMillis, other, cause, symptoms, kinds, isMinimal, name);
         }
     }
 
@@ -268,6 +248,10 @@ public record Entry(
             return withoutFaults
                     ? "not needed: it also failed without any fault"
                     : nearest.isEmpty() ? "" : plan.size() + " in the scenario; these were nearest to the violation";
+        }
+
+        double rate() {
+            return (double) failed / Math.max(1, replays);
         }
 
         public String text() {

@@ -18,7 +18,7 @@ public record FindingGroup(List<SearchRecord.Located> episodes, boolean isOutdat
         List<SearchRecord.Located> bestFirst = new ArrayList<>(kept);
         bestFirst.sort(Comparator.comparing(isOutdated::test)
                 .thenComparing(one -> one.finding().faults().size())
-                .thenComparing(one -> -SearchRecord.rate(one))
+                .thenComparing(one -> -one.finding().reproduction().rate())
                 .thenComparing(one -> isOutdated.test(one) ? -kept.indexOf(one) : 0));
         List<FindingGroup> groups = new ArrayList<>();
         for (SearchRecord.Located one : bestFirst) {

@@ -132,13 +132,13 @@ public final class SearchDirectory implements AutoCloseable {
 
     /** Stores the outcome that the episodes of this invocation give it. */
     public void end() throws IOException {
-        add(Entry.of(own.judged()));
+        add(Entry.of(own.verdict().judged()));
     }
 
     /** Stores that this invocation could not go on. */
     public void fail(Exception cause) throws IOException {
         String reason = Reason.of(cause).lines().findFirst().orElse("");
-        add(Entry.of(own.cutShort(Conclusion.FAILED, "The testbed failed: " + reason)));
+        add(Entry.of(own.verdict().cutShort(Conclusion.FAILED, "The testbed failed: " + reason)));
     }
 
     /** Writes the page and {@code junit.xml} of all invocations, and returns the page. */

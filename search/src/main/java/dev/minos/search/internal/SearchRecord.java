@@ -1,6 +1,5 @@
 package dev.minos.search.internal;
 
-import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Conclusion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * shards, and not on the number of episodes. Belongs to one thread.
  */
 public final class SearchRecord {
-    /** Fewer passed episodes show too little, and so do fewer than a third of all. */
-    private static final int LEAST_PASSED = 3;
-
     /** So many episodes that could not be run end a search. */
     static final int MAX_FAILURES_IN_A_ROW = 3;
 
@@ -51,22 +47,18 @@ public final class SearchRecord {
     private final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
+    private final SearchVerdict verdict = new SearchVerdict(this, scopes, listedFaults);
 
     private Shards shards = new Shards(List.of());
     private Entry.@Nullable End end;
     private boolean hasScope;
-    private boolean hasFailedOver;
     private long episodes;
     private long operations;
     private long millis;
     private long failover;
     private long leaderChanges;
-    private long unstartedInARow;
-    private long withFaults;
     private long judgedFaults;
     private long elapsedMillis;
-    private long passedWithFaults;
-    private long failedWithFaults;
 
     /** A finding, and the directory of the search that has its files. */
     public record Located(Entry.Finding finding, Path directory) {
@@ -129,21 +121,8 @@ public final class SearchRecord {
             end = entry.end();
         }
         if (entry.finding() != null) {
-            findings.merge(
-                    entry.finding().key() + entry.finding().run(),
-                    new Located(entry.finding(), directory),
-                    SearchRecord::better);
+            findings.put(entry.finding().key() + entry.finding().run(), new Located(entry.finding(), directory));
         }
-    }
-
-    /** A later finding in one directory is about the store as it is now. Among shards, the more reliable one is shown. */
-    private static Located better(Located earlier, Located later) {
-        return earlier.directory().equals(later.directory()) || rate(later) >= rate(earlier) ? later : earlier;
-    }
-
-    static double rate(Located located) {
-        Entry.Reproduction reproduction = located.finding().reproduction();
-        return reproduction.replays() == 0 ? 0 : (double) reproduction.failed() / reproduction.replays();
     }
 
     private void add(Entry.Episode episode) {
@@ -153,14 +132,8 @@ public final class SearchRecord {
         millis += episode.millis();
         failover = episode.failover();
         elapsedMillis = episode.time() == null ? elapsedMillis : episode.time().afterMillis();
-        boolean isUnstarted = episode.conclusion().equals(Conclusion.FAILED.text()) && episode.millis() == 0;
-        unstartedInARow = isUnstarted ? unstartedInARow + 1 : 0;
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
-        if (!episode.plan().isEmpty() && !episode.measuring()) {
-            withFaults++;
-            failedWithFaults += episode.finding().isEmpty() ? 0 : 1;
-            passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;
-        }
+        verdict.add(episode);
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
         episode.steps().forEach(this::strikesAt);
         Entry.Results results = episode.results();
@@ -177,7 +150,6 @@ public final class SearchRecord {
         }
         leaderChanges += episode.leaderChanges();
         judgedFaults += episode.time() == null ? 0 : episode.time().faults();
-        hasFailedOver |= episode.failedOver();
         episode.tested().forEach(workload -> workloads.merge(workload, 1L, Long::sum));
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
@@ -216,40 +188,17 @@ public final class SearchRecord {
             return end;
         }
         return episodes > 0 && starts.stream().allMatch(start -> start.continues() == null)
-                ? judged()
-                : cutShort(Conclusion.UNKNOWN, "The search is unfinished: it was killed, or is still running.");
+                ? verdict.judged()
+                : verdict.cutShort(Conclusion.UNKNOWN, "The search is unfinished: it was killed, or is still running.");
     }
 
-    /** The outcome of an invocation that did not reach its end. Its findings still count. */
-    Entry.End cutShort(Conclusion conclusion, String why) {
-        Entry.End soFar = judged();
-        return soFar.outcome() == Conclusion.VIOLATED
-                ? new Entry.End(Conclusion.VIOLATED, soFar.sentence() + " " + why)
-                : new Entry.End(conclusion, why);
+    SearchVerdict verdict() {
+        return verdict;
     }
 
-    /** The outcome of an invocation that ends with these episodes. */
-    Entry.End judged() {
-        String in = " in " + count(episodes, "episode");
-        if (findings.isEmpty() ? !occurrences.isEmpty() : !newFindings().isEmpty()) {
-            return new Entry.End(Conclusion.VIOLATED, found() + in + ".");
-        }
-        if (unstartedInARow >= MAX_FAILURES_IN_A_ROW
-                || (passed() == 0 && conclusions.getOrDefault(Conclusion.FAILED.text(), 0L) > episodes / 2)) {
-            return new Entry.End(Conclusion.FAILED, "The testbed failed" + in + ".");
-        }
-        return shortfall() == null
-                ? new Entry.End(Conclusion.EXPECTED, found() + in + "; " + passed() + " passed.")
-                : new Entry.End(Conclusion.UNKNOWN, "Too little was tested: " + shortfall() + ".");
-    }
-
-    /** Returns the start of the sentence on an outcome. */
-    String found() {
-        int fresh = newFindings().size();
-        String novel = knownLines().isEmpty() ? "" : "new ";
-        return fresh > 0 || (findings.isEmpty() && !occurrences.isEmpty())
-                ? count(fresh, novel + "finding")
-                : "Nothing " + novel + "was found";
+    /** An episode of an earlier release may have failed without a line for its finding. */
+    boolean hasNewFailure() {
+        return findings.isEmpty() ? !occurrences.isEmpty() : !newFindings().isEmpty();
     }
 
     /** Returns in how many episodes the latest invocations saw each known finding, by its name. */
@@ -354,39 +303,7 @@ public final class SearchRecord {
         return shards;
     }
 
-    /** Why too little was tested; null if it was enough. */
-    private @Nullable String shortfall() {
-        if (passed() > 0 && situations.isEmpty()) {
-            return "no fault took effect in " + count(episodes, "episode");
-        }
-        // Any episode that has failed is of a known finding. It counts neither for the search nor against it.
-        String others = " passed, and " + (violated() == 0 ? "none failed" : violated() + " had a known finding");
-        if (passed() < LEAST_PASSED || passed() * 3 < episodes - violated()) {
-            return passed() + " of " + count(episodes, "episode") + others + "; at least " + LEAST_PASSED
-                    + ", and a third of all, must pass";
-        }
-        if (withFaults == 0) {
-            return "the time was over before the first episode with random faults; give it a longer --time";
-        }
-        // Measurements and bursts nearly always pass, so they must not make up for the other episodes.
-        if (passedWithFaults == 0 || passedWithFaults * 3 < withFaults - failedWithFaults) {
-            return passedWithFaults + " of " + count(withFaults, "episode") + " with faults" + others
-                    + "; a third of them must pass";
-        }
-        if (struck() == 0 && scopes.stream().anyMatch(Entry.Scope::needsCrashPoint)) {
-            return "no fault struck at a step by which the store changes the files of its data directory";
-        }
-        String upgrade = FaultKind.UPGRADE.verb();
-        if (listedFaults.contains(upgrade) && situations.keySet().stream().noneMatch(one -> one.startsWith(upgrade))) {
-            return "no node ran the second build in an episode that passed";
-        }
-        return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover)
-                ? "no other node took over from a leader in an episode that passed; if none is meant to, add"
-                        + " 'promises: {serves: leader}' to the system file"
-                : null;
-    }
-
-    private static String count(long number, String noun) {
+    static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
@@ -439,6 +356,10 @@ public final class SearchRecord {
 
     public long violated() {
         return conclusions.getOrDefault(Conclusion.VIOLATED.text(), 0L);
+    }
+
+    long testbedFailures() {
+        return conclusions.getOrDefault(Conclusion.FAILED.text(), 0L);
     }
 
     public long operations() {

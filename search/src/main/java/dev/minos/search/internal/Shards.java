@@ -62,7 +62,7 @@ record Shards(List<Invocation> latest) {
                 + Formats.count(
                         latest.stream().mapToLong(one -> one.own().episodes()).sum(), "episode") + ".";
         String sentence = switch (worst) {
-            case EXPECTED, VIOLATED -> all.found() + in;
+            case EXPECTED, VIOLATED -> all.verdict().found() + in;
             case FAILED -> "The testbed of a shard failed.";
             case UNKNOWN -> "Too little was tested in a shard.";
         };
