@@ -71,6 +71,6 @@ public interface WorkloadRun {
      * @param what a clause such as "no node serves a read"
      */
     default String notRecovered(String what) {
-        return "with no fault active, " + what;
+        return "after the recovery time, " + what;
     }
 }

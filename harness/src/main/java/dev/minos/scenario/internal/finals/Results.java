@@ -61,7 +61,7 @@ record Results(List<Result> all, LostWrites lost) {
     }
 
     static Clause notRecovered(String what) {
-        return Clause.Kind.NO_RECOVERY.saying("with no fault active, " + what);
+        return Clause.Kind.NO_RECOVERY.saying("after the recovery time, " + what);
     }
 
     Results and(Results more) {

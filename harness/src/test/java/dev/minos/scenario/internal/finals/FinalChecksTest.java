@@ -98,7 +98,7 @@ final class FinalChecksTest {
 
     @Test
     void afterRefusedWritesTheReadsAreMadeOnceAndNotReported() throws Exception {
-        assertEquals(List.of("with no fault active, no node accepts a write of final-0: wedged"), ask());
+        assertEquals(List.of("after the recovery time, no node accepts a write of final-0: wedged"), ask());
         assertEquals(2, staleReads.get(), "one round, in which a failure is tried twice");
         assertEquals(
                 List.of(Check.Status.FAILED, Check.Status.NOT_MADE, Check.Status.NOT_MADE, Check.Status.NOT_MADE),
@@ -108,7 +108,7 @@ final class FinalChecksTest {
     @Test
     void refusedReadsAreReportedOnce() throws Exception {
         takesWrites = true;
-        assertEquals(List.of("with no fault active, the consistent read of k0 at n1 still fails: wedged"), ask());
+        assertEquals(List.of("after the recovery time, the consistent read of k0 at n1 still fails: wedged"), ask());
         assertEquals(
                 List.of(Check.Status.PASSED, Check.Status.FAILED, Check.Status.NOT_MADE, Check.Status.NOT_MADE),
                 statuses);
