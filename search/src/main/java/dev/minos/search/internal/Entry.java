@@ -210,7 +210,19 @@ public record Entry(
         }
 
         private Finding with(Reproduction other, List<String> kinds, boolean isMinimal, String name) {
-            return new Finding(key, description, sentence, counterexample, run, afterMillis, other, cause, symptoms, kinds, isMinimal, name);
+            return new Finding(
+                    key,
+                    description,
+                    sentence,
+                    counterexample,
+                    run,
+                    afterMillis,
+                    other,
+                    cause,
+                    symptoms,
+                    kinds,
+                    isMinimal,
+                    name);
         }
     }
 

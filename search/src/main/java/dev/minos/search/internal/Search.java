@@ -370,7 +370,8 @@ public final class Search {
         judged.gatherClusterFiles();
         if (!judged.hasFailed()) {
             // A scenario that passed without one of its faults says nothing about its finding.
-            boolean isRetry = next.author() == null && events.strikes().size() >= next.fitted().plan().steps().size();
+            boolean isRetry = next.author() == null
+                    && events.strikes().size() >= next.fitted().plan().steps().size();
             List<String> names = retried.getOrDefault(isRetry ? ScenarioYaml.text(next.fitted()) : "", List.of());
             record(judged.entry(episodes.profile(), events, crashes, gap, null, names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));

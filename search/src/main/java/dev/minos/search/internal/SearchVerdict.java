@@ -67,9 +67,7 @@ final class SearchVerdict {
     String found() {
         int fresh = search.newFindings().size();
         String novel = search.knownLines().isEmpty() ? "" : "new ";
-        return search.hasNewFailure()
-                ? count(fresh, novel + "finding")
-                : "Nothing " + novel + "was found";
+        return search.hasNewFailure() ? count(fresh, novel + "finding") : "Nothing " + novel + "was found";
     }
 
     /** Why too little was tested; null if it was enough. */
@@ -78,10 +76,11 @@ final class SearchVerdict {
             return "no fault took effect in " + count(search.episodes(), "episode");
         }
         // Any episode that has failed is of a known finding. It counts neither for the search nor against it.
-        String others = " passed, and " + (search.violated() == 0 ? "none failed" : search.violated() + " had a known finding");
+        String others =
+                " passed, and " + (search.violated() == 0 ? "none failed" : search.violated() + " had a known finding");
         if (search.passed() < LEAST_PASSED || search.passed() * 3 < search.episodes() - search.violated()) {
-            return search.passed() + " of " + count(search.episodes(), "episode") + others + "; at least " + LEAST_PASSED
-                    + ", and a third of all, must pass";
+            return search.passed() + " of " + count(search.episodes(), "episode") + others + "; at least "
+                    + LEAST_PASSED + ", and a third of all, must pass";
         }
         if (withFaults == 0) {
             return "the time was over before the first episode with random faults; give it a longer --time";
@@ -95,7 +94,8 @@ final class SearchVerdict {
             return "no fault struck at a step by which the store changes the files of its data directory";
         }
         String upgrade = FaultKind.UPGRADE.verb();
-        if (listedFaults.contains(upgrade) && search.situations().keySet().stream().noneMatch(one -> one.startsWith(upgrade))) {
+        if (listedFaults.contains(upgrade)
+                && search.situations().keySet().stream().noneMatch(one -> one.startsWith(upgrade))) {
             return "no node ran the second build in an episode that passed";
         }
         return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover)

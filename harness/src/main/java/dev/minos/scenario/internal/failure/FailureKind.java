@@ -80,7 +80,9 @@ public record FailureKind(
     /** Whether it is an anomaly that lost writes can cause. */
     public boolean mayFollowLoss() {
         String family = mode == null ? "" : key.substring(mode.length() + 1);
-        return category == Category.STALENESS_BOUND || family.equals("order") || AnomalyKind.familyMayFollowLoss(family);
+        return category == Category.STALENESS_BOUND
+                || family.equals("order")
+                || AnomalyKind.familyMayFollowLoss(family);
     }
 
     public boolean isCrash() {

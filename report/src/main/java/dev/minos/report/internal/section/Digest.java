@@ -38,7 +38,8 @@ public record Digest(
 
     /** Returns the faults that struck less often in the other run. A role may fall to another node there. */
     public List<String> faultsMissingIn(Digest other) {
-        List<String> theirs = new ArrayList<>(other.faults.stream().map(Digest::intent).toList());
+        List<String> theirs =
+                new ArrayList<>(other.faults.stream().map(Digest::intent).toList());
         return faults.stream()
                 .filter(fault -> !theirs.remove(intent(fault)) && !theirs.remove(withoutSeed(fault.fault())))
                 .map(Digest::intent)
