@@ -90,6 +90,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
                     .filter(mode -> !mode.met() && !mode.anomalies().isEmpty())
                     .forEach(mode ->
                             lines.addAll(ViolationText.below(result, ViolationText.of(mode, result.directory()))));
+            lines.addAll(ViolationText.ofNodes(result.directory()));
             lines.add(where(result, seed));
             throw new AssertionFailedError(String.join(System.lineSeparator(), lines));
         }
