@@ -29,7 +29,14 @@ public final class Excerpt {
 
     /** An HTTP error as a run records it, which may happen for every operation. */
     public static String ofError(int status, String body) {
-        return "HTTP " + status + (body.isBlank() ? "" : ": " + of(body.strip(), MAX_RECORDED));
+        String text = body.strip();
+        int limit = MAX_RECORDED;
+        // Secrets are masked later, and half of one would not be recognized, so the text ends before a word.
+        int[] start = text.codePoints().limit(limit + 1L).toArray();
+        while (limit > 0 && limit < start.length && " \n\"".indexOf(start[limit]) < 0) {
+            limit--;
+        }
+        return "HTTP " + status + (text.isEmpty() ? "" : ": " + of(text, limit));
     }
 
     /** A body, after its status code if the protocol has one. */

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.http;
 
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.NodeStatus;
@@ -31,8 +32,10 @@ public final class DescribedStatus {
 
     private final Map<String, StatusResponse> latest = new ConcurrentHashMap<>();
     private final StartupWatch watch;
+private final UnaryOperator<String> withoutSecrets;
 
-    public DescribedStatus(HttpApi api) {
+    public DescribedStatus(HttpApi api, UnaryOperator<String> withoutSecrets) {
+this.withoutSecrets = withoutSecrets;
         this.api = api;
         this.status = Objects.requireNonNull(api.status());
         Map<String, String> locations = new HashMap<>(status.locations());
@@ -64,7 +67,7 @@ public final class DescribedStatus {
         Exchange.Response response = new Exchange.Response(answer.status(), answer.body());
         latest.put(node, new StatusResponse(node, shown, response, body.json(), own(body)));
         if (answer.status() != 200) {
-            throw new IOException(Excerpt.ofError(answer.status(), answer.body()));
+            throw new IOException(Excerpt.ofError(answer.status(), withoutSecrets.apply(answer.body())));
         }
         return understood(node, body);
     }

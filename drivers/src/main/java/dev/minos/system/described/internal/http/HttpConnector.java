@@ -37,7 +37,7 @@ final class HttpConnector implements Connector {
         this.driver = driver;
         this.api = driver.api();
         this.nodes = nodes;
-        this.statuses = api.status() == null ? null : new DescribedStatus(api);
+        this.statuses = api.status() == null ? null : new DescribedStatus(api, nodes::masked);
         this.members = driver.members() == null ? null : new HttpMembers(api, driver.members(), nodes, this);
     }
 

@@ -1,0 +1,13 @@
+package dev.minos.system.internal.preflight;
+
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+final class ExcerptTest {
+    @Test
+    void aRecordedErrorHasNoPartOfAWord() {
+        String start = "x".repeat(190);
+
+        assertEquals("HTTP 401: " + start + " short", Excerpt.ofError(401, start + " short"));
+        assertEquals("HTTP 401: " + start + "... (206 characters)", Excerpt.ofError(401, start + " a-long-password"));
+    }
+}
