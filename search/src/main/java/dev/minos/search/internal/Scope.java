@@ -56,6 +56,7 @@ public final class Scope {
     private final boolean hasOnlyWeakReads;
     private final boolean padsValues;
     private static final int MOST_FAILURES = 3;
+private static final Set<FaultKind> OF_BYTES = Set.of(FaultKind.STALL, FaultKind.THROTTLE, FaultKind.RESET, FaultKind.SLOW_CLOSE, FaultKind.CORRUPT);
 
     private final SearchedSystem system;
     /** What is left out, by the reason. */
@@ -116,7 +117,10 @@ public final class Scope {
                         ? "needs more nodes" + (template.equals(usual) ? "" : ", or kill or power to restart the store")
                         : obstacle(sample(template, largest), clients);
             }
-            if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
+            if (obstacle == null && system.carriesMessages() && OF_BYTES.contains(template.kind())) {
+obstacle = "Maelstrom programs exchange whole messages, without connections";
+}
+if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
                 obstacle = system.obstacle(Trigger.parse("file fsync"));
             }
             if (consider(template.verb(), obstacle)) {
