@@ -56,7 +56,8 @@ public final class Scope {
     private final boolean hasOnlyWeakReads;
     private final boolean padsValues;
     private static final int MOST_FAILURES = 3;
-private static final Set<FaultKind> OF_BYTES = Set.of(FaultKind.STALL, FaultKind.THROTTLE, FaultKind.RESET, FaultKind.SLOW_CLOSE, FaultKind.CORRUPT);
+    private static final Set<FaultKind> OF_BYTES =
+            Set.of(FaultKind.STALL, FaultKind.THROTTLE, FaultKind.RESET, FaultKind.SLOW_CLOSE, FaultKind.CORRUPT);
 
     private final SearchedSystem system;
     /** What is left out, by the reason. */
@@ -118,9 +119,9 @@ private static final Set<FaultKind> OF_BYTES = Set.of(FaultKind.STALL, FaultKind
                         : obstacle(sample(template, largest), clients);
             }
             if (obstacle == null && system.carriesMessages() && OF_BYTES.contains(template.kind())) {
-obstacle = "Maelstrom programs exchange whole messages, without connections";
-}
-if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
+                obstacle = "Maelstrom programs exchange whole messages, without connections";
+            }
+            if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
                 obstacle = system.obstacle(Trigger.parse("file fsync"));
             }
             if (consider(template.verb(), obstacle)) {

@@ -1,7 +1,9 @@
 package dev.minos.system.internal.preflight;
 
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
 final class ExcerptTest {
     @Test
     void aRecordedErrorHasNoPartOfAWord() {

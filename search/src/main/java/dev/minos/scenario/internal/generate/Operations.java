@@ -97,9 +97,11 @@ public final class Operations implements Strategy {
         boolean takesWrites =
                 steps.stream().noneMatch(step -> FaultKind.of(step.fault()).impact() == Impact.MAY_END);
         // Two runs of one operation, or two that change roles, could remove a quorum between them.
-List<AdminFault> others = operations.stream().filter(one -> one.target() == Target.Role.ONE && !one.equals(next)).toList();
-if (choices.chance(Chance.SECOND_OPERATION) && !others.isEmpty()) {
-AdminFault second = choices.any(others);
+        List<AdminFault> others = operations.stream()
+                .filter(one -> one.target() == Target.Role.ONE && !one.equals(next))
+                .toList();
+        if (choices.chance(Chance.SECOND_OPERATION) && !others.isEmpty()) {
+            AdminFault second = choices.any(others);
             Fault aimed = new AdminFault(second.operation(), Target.of(context.nodeFor(second)));
             steps.add(When.with(choices.between(1, 100)).inject(aimed, 1));
         } else if (next.target() == Target.Role.ONE && choices.chance(Chance.OPERATION_AGAIN) && takesWrites) {

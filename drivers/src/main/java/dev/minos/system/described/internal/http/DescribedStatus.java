@@ -1,6 +1,5 @@
 package dev.minos.system.described.internal.http;
 
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.NodeStatus;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +32,10 @@ public final class DescribedStatus {
 
     private final Map<String, StatusResponse> latest = new ConcurrentHashMap<>();
     private final StartupWatch watch;
-private final UnaryOperator<String> withoutSecrets;
+    private final UnaryOperator<String> withoutSecrets;
 
     public DescribedStatus(HttpApi api, UnaryOperator<String> withoutSecrets) {
-this.withoutSecrets = withoutSecrets;
+        this.withoutSecrets = withoutSecrets;
         this.api = api;
         this.status = Objects.requireNonNull(api.status());
         Map<String, String> locations = new HashMap<>(status.locations());
