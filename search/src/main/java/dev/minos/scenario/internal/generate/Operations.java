@@ -70,11 +70,12 @@ public final class Operations implements Strategy {
 
     @Override
     public double share(DrawContext context) {
-        return possible(context).isEmpty()
-                ? 0
-                : untried(context).findAny().isPresent()
-                        ? Share.OPERATIONS_UNTRIED
-                        : context.elects() ? Share.OPERATIONS_BESIDE_CHAINS : Share.OPERATIONS;
+        // No other strategy makes up for the workloads that have not met an operation.
+        boolean lacksPairs =
+                context.workloads().stream().anyMatch(name -> context.pairs().need(name, FaultFamily.ADMIN.text()) > 0);
+        double usual = context.elects() && !lacksPairs ? Share.OPERATIONS_BESIDE_CHAINS : Share.OPERATIONS;
+        double share = untried(context).findAny().isPresent() ? Share.OPERATIONS_UNTRIED : usual;
+        return possible(context).isEmpty() ? 0 : share;
     }
 
     @Override

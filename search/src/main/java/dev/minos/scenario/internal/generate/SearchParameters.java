@@ -34,7 +34,7 @@ public interface SearchParameters {
         double OUTAGES_BESIDE_CHAINS = 0.22;
         double OUTAGES = 0.5;
         double UNTRIED_FAULTS = 0.45;
-        double UNMET_PAIRS = 0.2;
+        double UNMET_PAIRS = 0.3;
         double UPGRADES = 0.45;
         int BUDGET_PER_COST = 2;
         double SINGLE_NODES = 0.12;
