@@ -75,6 +75,16 @@ final class FaultLanguageTest {
     }
 
     @Test
+    void aClusterThatCanHaveNoneOfTheFaultsIsNotKept() throws IOException {
+        SimulatedStore store = SimulatedStore.HEAVY_RAFT;
+        Map<FaultFamily, String> others = Stream.of(FaultFamily.values())
+                .filter(family -> family != FaultFamily.CLOCK)
+                .collect(Collectors.toMap(family -> family, family -> ""));
+
+        assertTrue(episodes(store, store, scope(store, others), 3).anyMatch(Scenario::breaks));
+    }
+
+    @Test
     void whatANarrowSearchAnnouncesItRuns() throws IOException {
         for (FaultFamily without : List.of(FaultFamily.POWER, FaultFamily.KILL)) {
             SearchedSystem system = SimulatedStore.PRIMARY.on(1);

@@ -139,7 +139,10 @@ final class Episodes {
             // The first cluster also takes the first random faults, so that they wait for no second start.
             boolean canOpen = !hasRandomFaults && !context.faults().isEmpty();
             boolean isNeeded = use.episodes == 0 || canOpen || probe.isDue(context) || bursts.isDue(context);
-            boolean isUsedUp = use.isUsedUp(profile, system.sizes().size() > 1);
+            boolean lacksMeans =
+                    context.faults().isEmpty() && !scope.repertoire().faults().isEmpty();
+            boolean isUsedUp =
+                    lacksMeans || use.isUsedUp(profile, system.sizes().size() > 1);
             if ((use.timeout == 0 && isNeeded) || (use.timeout == timeout() && !isUsedUp)) {
                 return old;
             }
