@@ -65,13 +65,21 @@ public final class Watchdog extends Chore {
     @Override
     protected void look() {
         long now = System.nanoTime();
-        if (ExitUtils.isTerminated()) {
-            ending.broken("Ratis failed: " + ExitUtils.getFirstExitException().getMessage());
+        Throwable failure = ExitUtils.getFirstExitException();
+        // Ratis keeps only the first failure of a process, so one that is left there would hide all later ones.
+        if (failure != null && ExitUtils.clear() && !isDueToClosedLog(failure)) {
+            ending.broken("Ratis failed: " + failure.getMessage());
         }
         if (groups.stream().anyMatch(group -> !group.division().getInfo().isAlive())) {
             endWhenAllAreClosed(now);
         }
         groups.forEach(group -> look(group, now));
+    }
+
+    /** Ratis closes the log of a division while its leader's thread may still read it. The closing is judged instead. */
+    static boolean isDueToClosedLog(Throwable failure) {
+        return failure.getCause() instanceof IllegalStateException state
+                && String.valueOf(state.getMessage()).endsWith("RaftLog is expected to be opened but it is CLOSED");
     }
 
     private void endWhenAllAreClosed(long now) {
