@@ -82,7 +82,9 @@ public record FinalChecks(
                 when(isWorthReading, earlier -> read(ofClients.size(), earlier, exitsRead)),
                 when(isIntact, earlier -> used.check(clients))));
         modes.forEach(mode -> steps.add(earlier -> mode.check(facts.scenario(), context)));
-        steps.add(when(earlier -> !earlier.isLate() && whyCutShort() == null, earlier -> readEarlierKeys()));
+        steps.add(when(
+                earlier -> !earlier.isLate() && !context.isDecided() && whyCutShort() == null,
+                earlier -> readEarlierKeys()));
         steps.add(when(
                 isIntact,
                 earlier -> supervisor.exits() <= exitsRead.get()
@@ -122,8 +124,9 @@ public record FinalChecks(
         List<String> thrown = List.of();
         try {
             for (Step step : steps(clients, recovery)) {
+                Results made = step.make(all);
                 boolean hadTime = !context.isDecided();
-                Results own = step.make(all).without(one -> !hadTime && isMissedDeadline(one));
+                Results own = made.without(one -> !hadTime && isMissedDeadline(one));
                 if (own.all().stream().anyMatch(FinalChecks::isMissedDeadline)) {
                     context.stopWaiting();
                 }

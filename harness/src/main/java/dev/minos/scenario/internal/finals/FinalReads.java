@@ -45,7 +45,9 @@ record FinalReads(ClientContext context, ClientLog log) {
                     .and(Results.passedUnless(Checks.CONVERGENCE, hasCompared ? whyNoReplicas() : Checks.NO_STATE));
         }
         Scope scope = state.isServedByEveryNode() ? Scope.EVERY_NODE : Scope.ANY_NODE;
-        ReadBack.Result read = new ReadBack(context, state, indeterminate(state), scope, log).run(ReadBack.READING);
+        ReadBack reader = new ReadBack(context, state, indeterminate(state), scope, log);
+        boolean endsAtLoss = context.isEpisode() && !LossProof.isIntended(scenario, context.workload());
+        ReadBack.Result read = (endsAtLoss ? reader.endingAtLoss() : reader).run(ReadBack.READING);
         Results found = ofNodes(read);
         boolean isDecided = found.isLate() || context.isDecided();
         if (!isDecided) {

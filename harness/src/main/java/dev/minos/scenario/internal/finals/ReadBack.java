@@ -55,7 +55,12 @@ public final class ReadBack {
     /** For a write to reappear where reads are not meant to lag. */
     private static final Duration REAPPEARING = Duration.ofSeconds(10);
 
+    /** An episode waits so long for a write that every linearizable read lacks, which is a violation either way. */
+    private static final Duration REAPPEARING_IN_EPISODE = Duration.ofSeconds(3);
+
     private static final int MOST_READERS = 4;
+    /** Slow clients can leave many keys, so an episode adds a reader for so many, up to twice the usual number. */
+    private static final int KEYS_PER_FURTHER_READER = 50;
 
     /** Fewer keys do not repay a further connection. */
     private static final int KEYS_PER_READER = 16;
@@ -107,13 +112,14 @@ public final class ReadBack {
     /** By mode, the keys whose reads belong in the history. */
     private final Map<String, Set<String>> ownKeys = new HashMap<>();
 
-    /** The number of sessions at each node. It is at most that of the clients, which the store is known to accept. */
+    /** The number of sessions at each node. Outside a search it is at most that of the clients, which the store accepts. */
     private final int readers;
 
     private final List<Session> sessions = new ArrayList<>();
     private final Map<Source, Long> leftNanos = new ConcurrentHashMap<>();
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
     private volatile long progressNanos;
+    private boolean endsAtLoss;
 
     /** @param log of the history that the state was made from */
     public ReadBack(ClientContext context, WorkloadState state, Scope scope, ClientLog log) {
@@ -150,13 +156,21 @@ public final class ReadBack {
         });
         List<String> nodes = context.system().members();
         int clients = context.workload().clients() / Math.max(1, nodes.size());
-        readers = Math.max(1, Math.min(MOST_READERS, Math.min(clients, keys.size() / KEYS_PER_READER)));
+        int ofEpisode = context.isEpisode() ? Math.min(2 * MOST_READERS, keys.size() / KEYS_PER_FURTHER_READER) : 0;
+        readers = Math.max(
+                Math.max(1, ofEpisode), Math.min(MOST_READERS, Math.min(clients, keys.size() / KEYS_PER_READER)));
         for (String node : nodes) {
             for (int i = 0; i < readers; i++) {
                 sessions.add(Session.closing(context, node, new SplittableRandom(0)));
             }
             modes.forEach(mode -> sources.add(new Source(mode, node)));
         }
+    }
+
+    /** A loss that linearizable reads prove then ends the waits of the run, whose other checks are not made. */
+    ReadBack endingAtLoss() {
+        endsAtLoss = true;
+        return this;
     }
 
     /** @param reading how long each node is asked for new keys in each mode */
@@ -196,12 +210,22 @@ public final class ReadBack {
         progressNanos = System.nanoTime();
         long latestStart = progressNanos + READING.toNanos();
         long pause = SHORTEST_PAUSE_MILLIS;
+        long lossDue = progressNanos + REAPPEARING_IN_EPISODE.toNanos();
         for (List<KeyReads> open = open(keys); !open.isEmpty() && !context.isInterrupted(); open = open(open)) {
             KeyReads slowest = Collections.max(open, Comparator.comparing(this::patience));
             if (System.nanoTime() - Math.min(progressNanos, latestStart)
                     >= patience(slowest).toNanos()) {
                 round(open);
                 return;
+            }
+            if (endsAtLoss && System.nanoTime() - lossDue >= 0 && open.stream().anyMatch(this::isLostForCertain)) {
+                round(open);
+                if (open.stream().anyMatch(this::isLostForCertain)) {
+                    if (first(KeyReads::refusal) != null || first(KeyReads::divergence) != null) {
+                        context.stopWaiting();
+                    }
+                    return;
+                }
             }
             // Waiting on one key keeps these reads from swamping the history.
             Thread.sleep(pause);
@@ -212,6 +236,10 @@ public final class ReadBack {
                 pause = SHORTEST_PAUSE_MILLIS;
             }
         }
+    }
+
+    private boolean isLostForCertain(KeyReads key) {
+        return key.loss() != null && context.guarantee(key.strongestMode()).impliesLinearizability();
     }
 
     /** In a run that has failed, only a loss is still worth waiting for. */

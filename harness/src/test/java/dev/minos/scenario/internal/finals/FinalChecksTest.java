@@ -7,6 +7,7 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Check;
+import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run that has failed does not wait again, and reports only checks that had their time. */
@@ -54,6 +56,8 @@ final class FinalChecksTest {
     private final AtomicInteger staleReads = new AtomicInteger();
     private volatile boolean hasCrashed;
     private volatile boolean takesWrites;
+    private volatile boolean isEpisodeWithLoss;
+    private LostWrites lost = new LostWrites(List.of());
     private List<Check.Status> statuses = List.of();
 
     /** Serves no read. */
@@ -81,6 +85,9 @@ final class FinalChecksTest {
         @Override
         public Reply execute(Request request) {
             staleReads.addAndGet("stale".equals(request.mode()) ? 1 : 0);
+            if (isEpisodeWithLoss && "consistent".equals(request.mode())) {
+                return Reply.ok(null, -1, null);
+            }
             return takesWrites && request.changes() ? Reply.ok(null, -1, null) : Reply.fail("wedged", null);
         }
 
@@ -114,11 +121,31 @@ final class FinalChecksTest {
                 statuses);
     }
 
+    @Test
+    @Timeout(60)
+    void aCertainLossEndsTheWaitsOfAnEpisodeWhichThenClaimsNothingElse() throws Exception {
+        takesWrites = true;
+        isEpisodeWithLoss = true;
+        assertEquals(List.of(), ask());
+        assertTrue(lost.keys().stream().anyMatch(key -> key.key().equals("k0")));
+        assertEquals(
+                List.of(Check.Status.PASSED, Check.Status.NOT_MADE, Check.Status.NOT_MADE, Check.Status.FAILED),
+                statuses);
+    }
+
     private List<String> ask() throws Exception {
         Store store = new Store();
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
             RunContext shift = new RunContext(
-                    SCENARIO.workload(), store, recorder, new RunState(), Set.of(), Duration.ofMillis(300));
+                    SCENARIO.workload(),
+                    store,
+                    recorder,
+                    new RunState(),
+                    Set.of(),
+                    isEpisodeWithLoss ? Duration.ofHours(1) : Duration.ofMillis(300));
+            if (isEpisodeWithLoss) {
+                shift.runAsEpisode(node -> false);
+            }
             try (Clients clients = Clients.start(shift, new SplittableRandom(1))) {
                 assertTrue(clients.stop(Duration.ofSeconds(30)));
                 staleReads.set(0);
@@ -131,14 +158,15 @@ final class FinalChecksTest {
                         new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
                 RunFacts run =
                         new RunFacts(SCENARIO, setup, new RunDirectory(directory), Instant.EPOCH, System::nanoTime);
-                Observations found = new FinalChecks(
+                FinalChecks.Findings all = new FinalChecks(
                                 run,
                                 shift,
                                 new Supervisor(store.cluster()),
                                 List.of(),
                                 MachineLoad.of(store, System::nanoTime))
-                        .run(clients)
-                        .observations();
+                        .run(clients);
+                lost = all.lost();
+                Observations found = all.observations();
                 statuses = found.checks().stream().map(Check::status).toList();
                 return found.storeFailures();
             }
