@@ -8,7 +8,9 @@ import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.status.LogExcerpts;
 import dev.minos.scenario.internal.status.LogTemplates;
+import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Reply;
+import dev.minos.system.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,9 +109,7 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
                 if (!node.equals(history.node(i))) {
                     continue;
                 }
-                String mode = history.mode(i);
-                String kind = (mode == null ? "" : mode + " ")
-                        + (history.f(i).equals(Operation.READ) ? "reads" : mode == null ? "writes" : "requests");
+                String kind = (history.mode(i) == null ? "" : history.mode(i) + " ") + kindOf(history, i);
                 if (history.outcome(i) == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i))) {
                     found.latest.remove(kind);
                 } else if (history.error(i) != null) {
@@ -121,6 +121,17 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
             }
             found.latest.values().removeIf(rows -> rows.size() < FEWEST_FAILURES);
             return found;
+        }
+
+        /** A node may still serve requests that change nothing, so their success must not count for its writes. */
+        private static String kindOf(History history, int i) {
+            String f = history.f(i);
+            Object argument = history.values().get(history.argument(i));
+            return switch (TrafficKinds.isReadOnlyTransaction(f, argument) ? Operation.READ : f) {
+                case Operation.READ -> "reads";
+                case Operation.WRITE, Operation.CAS, Operation.DELETE, Transaction.F -> "writes";
+                default -> f + " requests";
+            };
         }
 
         Stream<String> failing() {

@@ -34,14 +34,17 @@ public record TrafficKinds(Set<String> all, Set<String> nodeLocal) {
 
     /** Whether an invocation changes data. Stalls, outages and the conditions of a scenario all count these. */
     public static boolean isWrite(WorkloadKind kind, String f, @Nullable String mode, @Nullable Object argument) {
-        boolean onlyReads = f.equals(Transaction.F)
-                && argument instanceof List<?> steps
-                && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.indexOf("r") == 0);
-        return !onlyReads && (mode == null ? !f.equals(Operation.READ) : kind.writes(f));
+        return !isReadOnlyTransaction(f, argument) && (mode == null ? !f.equals(Operation.READ) : kind.writes(f));
     }
 
     public static boolean isWrite(WorkloadKind kind, History history, int i) {
         return isWrite(kind, history.f(i), history.mode(i), history.values().get(history.argument(i)));
+    }
+
+    public static boolean isReadOnlyTransaction(String f, @Nullable Object argument) {
+        return f.equals(Transaction.F)
+                && argument instanceof List<?> steps
+                && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.indexOf("r") == 0);
     }
 
     private static String of(OperationKind operation) {

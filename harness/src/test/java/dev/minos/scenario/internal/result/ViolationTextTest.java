@@ -83,6 +83,30 @@ class ViolationTextTest {
     }
 
     @Test
+    void requestsThatChangeNothingDoNotHideFailingWrites(@TempDir Path run) throws IOException {
+        Files.writeString(run.resolve("run.json"), "{\"nodes\":[\"n1\"]}");
+        Files.writeString(
+                run.resolve("verdict.json"),
+                "{\"outcome\":\"violated\",\"observations\":{\"storeFailures\":[\"the cluster did not recover\"]}}");
+        String request = """
+                {"time":0,"process":0,"node":"n1","f":"%1$s","value":%2$s,"type":"invoke"}
+                {"time":0,"process":0,"node":"n1","f":"%1$s","value":%2$s,"type":%3$s}
+                """;
+        String failed = "\"fail\",\"error\":\"read-only\"";
+        String round = request.formatted("txn", "[[\"r\",1,null],[\"w\",1,2]]", failed)
+                + request.formatted("send", "1", failed)
+                + request.formatted("txn", "[[\"r\",1,null]]", "\"ok\"")
+                + request.formatted("poll", "1", "\"ok\"");
+        Files.writeString(run.resolve("history.jsonl"), round.repeat(3));
+        assertEquals(
+                List.of("fails  0 of 3 send requests ok since 0.0 s; 0 of 3 writes ok since 0.0 s"),
+                ViolationText.lines(List.of(), run).stream()
+                        .map(String::strip)
+                        .filter(line -> line.startsWith("fails"))
+                        .toList());
+    }
+
+    @Test
     void missingKeysAfterARestartChangeTheTitleButNotTheKind(@TempDir Path run) throws IOException {
         String verdict = """
                 {"outcome":"violated","windows":[{"fault":"FAULT n1","stallMillis":0}],"modes":{"strong":{"counterexamples":[{"key":"k"}],
