@@ -98,6 +98,19 @@ class ChangeTest {
     }
 
     @Test
+    void aPassWithAMuchShorterFaultIsNoFix() throws IOException {
+        Path then = Fixtures.forbidden(directory.resolve("then"));
+        Path now = Fixtures.repaired(directory.resolve("now"));
+        Path faults = now.resolve("faults.jsonl");
+        String lines = Files.readString(faults);
+        Files.writeString(faults, lines.replace("18000000000", "16000000000"));
+        assertTrue(page(then, now).contains("1 scenario fixed, but"));
+        // A slow healing does not make the fault longer.
+        Files.writeString(faults, lines.replace("18000000000", "18000000000,\"begun\":13000000000"));
+        assertTrue(page(then, now).contains("undecided. The faults differ"));
+    }
+
+    @Test
     void aPassWithOneOfTwoLikeFaultsIsNoFix() throws IOException {
         Path then = Fixtures.forbidden(directory.resolve("then"));
         String lines = Files.readString(then.resolve("faults.jsonl"));

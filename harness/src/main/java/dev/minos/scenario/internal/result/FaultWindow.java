@@ -58,12 +58,14 @@ public record FaultWindow(
         return joined(lines.stream().map(line -> of(line, Long.MAX_VALUE)).toList());
     }
 
-    /** Returns the first line of each fault of a run that {@link #tookEffect}, even if it could not be healed. */
+    /** Returns the faults of a run that {@link #tookEffect}, even if they could not be healed, with their {@link #certain} times. */
     public static List<FaultWindow> struck(Path run) throws IOException {
-        Set<Integer> seen = new HashSet<>();
-        return steps(new RunDirectory(run).faults()).stream()
-                .filter(step -> step.tookEffect() && seen.add(step.id))
+        Path file = new RunDirectory(run).faults();
+        List<Integer> ids = steps(file).stream()
+                .filter(FaultWindow::tookEffect)
+                .map(FaultWindow::id)
                 .toList();
+        return certain(file).stream().filter(fault -> ids.contains(fault.id)).toList();
     }
 
     private static List<FaultWindow> joined(List<FaultWindow> steps) {

@@ -4,11 +4,13 @@ import dev.minos.history.History;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
+import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -23,6 +25,9 @@ public record Digest(
     /** Slices of the curve of answers. */
     private static final int SLICES = 60;
 
+    /** The length of a fault that ends at an event differs by so much from run to run. */
+    private static final long JITTER_NANOS = 500_000_000;
+
     public static Digest of(Path runDirectory) throws IOException {
         Run run = Run.read(runDirectory, Run.Source.STORED);
         RunSection section = new RunSection(run, Availability.read(runDirectory));
@@ -36,14 +41,25 @@ public record Digest(
                 FaultWindow.struck(runDirectory));
     }
 
-    /** Returns the faults that struck less often in the other run. A role may fall to another node there. */
+    /** Returns the faults that struck less often in the other run, or for less than half as long. A role may fall to another node there. */
     public List<String> faultsMissingIn(Digest other) {
-        List<String> theirs =
-                new ArrayList<>(other.faults.stream().map(Digest::intent).toList());
-        return faults.stream()
-                .filter(fault -> !theirs.remove(intent(fault)) && !theirs.remove(withoutSeed(fault.fault())))
-                .map(Digest::intent)
-                .toList();
+        List<FaultWindow> theirs = new ArrayList<>(other.faults);
+        List<String> missing = new ArrayList<>();
+        for (FaultWindow fault : faults) {
+            long held = fault.phase().equals("healed") ? nanos(fault) : 0;
+            List<String> names = List.of(intent(fault), withoutSeed(fault.fault()));
+            String text = intent(fault) + (held > JITTER_NANOS ? " for " + Formats.duration(held) : "");
+            theirs.stream()
+                    .filter(one -> names.contains(intent(one)) && nanos(one) >= Math.min(held / 2, held - JITTER_NANOS))
+                    .min(Comparator.comparing((FaultWindow one) -> names.indexOf(intent(one)))
+                            .thenComparingLong(Digest::nanos))
+                    .ifPresentOrElse(theirs::remove, () -> missing.add(text));
+        }
+        return missing;
+    }
+
+    private static long nanos(FaultWindow fault) {
+        return fault.toNanos() - Math.max(0, fault.fromNanos());
     }
 
     private static String intent(FaultWindow fault) {
