@@ -2,6 +2,7 @@ package dev.minos.testbed.internal;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
+import dev.minos.fault.LinkFault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
@@ -11,6 +12,7 @@ import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
+import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,7 +114,9 @@ public record SearchedPlace(
 
     @Override
     public @Nullable String obstacle(Fault fault) {
-        return FaultSupport.obstacle(fault, capabilities());
+        return carriesMessages() && fault instanceof LinkFault link && !NodeProgram.bears(link.trouble())
+                ? "Maelstrom programs exchange whole messages, without connections"
+                : FaultSupport.obstacle(fault, capabilities());
     }
 
     @Override

@@ -18,8 +18,7 @@ public final class Coverage {
 
     private static final int MOST_NAMED = 3;
 
-    private final Map<String, Map<String, Long>> onClusters = new TreeMap<>();
-    private final Map<String, Map<String, Long>> onOneNode = new TreeMap<>();
+    private final Map<String, Map<String, Long>> met = new TreeMap<>();
     private final List<Entry.Scope> scopes;
     private boolean hasClusters;
     private long millis;
@@ -29,25 +28,21 @@ public final class Coverage {
         this.scopes = scopes;
     }
 
-    /** A continued search turns to the pairs that are left, so those of the earlier invocations count too. */
-    void include(Coverage earlier) {
-        hasClusters |= earlier.hasClusters;
-        millis += earlier.millis;
-        earlier.met()
-                .forEach((workload, families) ->
-                        families.forEach((family, count) -> row(earlier.hasClusters ? onClusters : onOneNode, workload)
-                                .merge(family, count, Long::sum)));
-    }
-
-    private static Map<String, Long> row(Map<String, Map<String, Long>> table, String workload) {
-        return table.computeIfAbsent(workload, unused -> new TreeMap<>());
+    /** A continued search turns to the pairs that are left, so it starts with those of the earlier invocations. */
+    void startWith(Coverage earlier) {
+        hasClusters = earlier.hasClusters;
+        millis = earlier.millis;
+        earlier.met.forEach((workload, families) -> met.put(workload, new TreeMap<>(families)));
     }
 
     void add(Entry.Episode episode) {
         millis += episode.millis();
-        hasClusters |= episode.nodes() > 1;
-        for (String workload : episode.tested()) {
-            Map<String, Long> row = row(episode.nodes() > 1 ? onClusters : onOneNode, workload);
+        if (episode.nodes() > 1 && !hasClusters) {
+            hasClusters = true;
+            met.clear();
+        }
+        for (String workload : episode.nodes() > 1 || !hasClusters ? episode.tested() : List.<String>of()) {
+            Map<String, Long> row = met.computeIfAbsent(workload, unused -> new TreeMap<>());
             families(episode).forEach(family -> row.merge(family, 1L, Long::sum));
         }
     }
@@ -74,7 +69,7 @@ public final class Coverage {
 
     /** Episodes by workload and then by family. Single nodes count only in a search that has had nothing else. */
     Map<String, Map<String, Long>> met() {
-        return hasClusters ? onClusters : onOneNode;
+        return met;
     }
 
     /** The families that each workload has not met, for those that lack any. */
@@ -90,7 +85,7 @@ public final class Coverage {
     }
 
     /** A line with the main pairs that never met, and every workload that met no fault; none if all have met. */
-    List<String> gaps() {
+    public List<String> gaps() {
         Map<String, List<String>> lacking = neverMet();
         int missing = lacking.values().stream().mapToInt(List::size).sum();
         int all = workloads().size() * families().size();

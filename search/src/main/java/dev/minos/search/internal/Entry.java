@@ -39,10 +39,6 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) String started,
             @JsonSetter(nulls = Nulls.AS_EMPTY) String build,
             @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> known) {
-        public Start(String system, String command, long seed, String shard) {
-            this(system, command, seed, shard, "", KnownFindings.NONE);
-        }
-
         public Start(String system, String command, long seed, String shard, String build, KnownFindings known) {
             this(
                     system,

@@ -4,6 +4,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.Pairs;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +13,8 @@ final class FaultKinds {
     private FaultKinds() {}
 
     static List<String> names() {
-        return of(Stream.concat(FaultKind.verbs(kind -> true).stream(), Stream.of("unsync-drop all strict")));
+        List<String> others = FaultKind.verbs(kind -> kind != FaultKind.UNSYNC_DROP);
+        return of(Stream.concat(others.stream(), Stream.of("unsync-drop all strict")));
     }
 
     /** Returns the sorted kinds of these fault lines. */
@@ -25,9 +27,7 @@ final class FaultKinds {
                 .filter(family -> !family.equals(FaultFamily.DISK.text()) && !family.equals(FaultFamily.ADMIN.text()))
                 .findFirst()
                 .orElse(FaultKind.nameOf(fault));
-        return fault.matches("unsync-drop .* strict\\b.*")
-                ? Stream.of(kind, FaultFamily.STRICT_DISK.text())
-                : Stream.of(kind);
+        return CrashRecord.isStrict(fault) ? Stream.of(kind, FaultFamily.STRICT_DISK.text()) : Stream.of(kind);
     }
 
     /** A plan that this release cannot read has none. */

@@ -95,7 +95,7 @@ final class Findings {
      *
      * @param forKnown the time that is left for showing that an episode only looks like a known finding
      */
-    Found add(EpisodeResult judged, Triage triage, Duration after, ReplayTime forKnown) throws IOException {
+    Found add(EpisodeResult judged, Triage triage, Duration after, Replays.Time forKnown) throws IOException {
         Triage.Decision decision = triage.decide(judged.symptoms());
         FailureKind kind = decision.kind();
         FindingGroup group = decision.group();
@@ -171,14 +171,13 @@ final class Findings {
             // The verdict holds without its explanation.
             told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
-        long millis = after.toMillis();
         return new Entry.Finding(
                 kind.key(),
                 kind.description(),
                 episode.sentence(),
                 counterexample,
                 name,
-                millis,
+                after.toMillis(),
                 reproduction,
                 cause,
                 decision.keys(),
@@ -250,13 +249,13 @@ final class Findings {
      * @param earlier the episodes before it on its cluster
      */
     Entry.Finding reproduce(
-            Entry.Finding finding, FailureKind kind, List<Scenario> earlier, ReplayTime allowed, int replays)
+            Entry.Finding finding, FailureKind kind, List<Scenario> earlier, Replays.Time allowed, int replays)
             throws IOException, InterruptedException {
         Path run = directory.path().resolve(finding.run());
         // The trials of a slow store can use up the time that was meant for replays.
         Reproducer.Budget budget = new Reproducer.Budget(
                 allowed.time(),
-                allowed.shrinks() && finding.known().isEmpty() ? ReplayTime.CONFIRMATION : Duration.ZERO,
+                allowed.shrinks() && finding.known().isEmpty() ? Replays.CONFIRMATION : Duration.ZERO,
                 replays,
                 MAX_CANDIDATES);
         try {

@@ -1,10 +1,11 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The findings that the user has accepted. Their file is a map by name, so that an entry can be appended to it. */
@@ -81,29 +81,15 @@ public record KnownFindings(List<Known> entries) {
 
     /** Returns the entries whose faults and log text a run has, the most specific first. */
     KnownFindings applyingTo(List<String> faults, Path run) throws IOException {
-        List<Known> applying = new ArrayList<>();
-        for (Known known : entries) {
-            if (faults.containsAll(known.faults) && (known.log.isEmpty() || isLogged(known.log, run))) {
-                applying.add(known);
-            }
-        }
+        List<Known> applying = new ArrayList<>(entries);
+        applying.removeIf(known -> !faults.containsAll(known.faults));
+        Path nodes = new RunDirectory(run).nodes();
+        String[] names = nodes.toFile().list();
+        List<String> texts = applying.stream().map(Known::log).toList();
+        List<String> unlogged = names == null ? texts : LogScan.unlogged(nodes, List.of(names), texts);
+        applying.removeIf(known -> !known.log.isEmpty() && unlogged.contains(known.log));
         applying.sort(Comparator.comparing(known -> -known.faults.size()));
         return new KnownFindings(applying);
-    }
-
-    private static boolean isLogged(String text, Path run) throws IOException {
-        // A log need not be valid UTF-8, so bytes are compared.
-        String bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        try (Stream<Path> logs = Files.find(run, 3, (file, attributes) -> file.endsWith("node.log"))) {
-            for (Path log : logs.toList()) {
-                try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-                    if (lines.anyMatch(line -> line.contains(bytes))) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
     }
 
     public Map<String, Path> scenarios() {

@@ -6,37 +6,48 @@ import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/** A search that goes on after a fix first shows whether the earlier findings are gone. */
+/** A search first runs the scenarios of earlier and known findings, which shows whether they are gone. */
 final class Regressions implements Strategy.First {
-    private static final int MOST = 5;
+    private static final int MOST_EARLIER = 5;
 
-    final List<Scenario> waiting;
+    final List<Scenario> waiting = new ArrayList<>();
+
+    /** The text of each finding's scenario, by the finding's name. Several findings may share a scenario. */
+    private final Map<String, String> texts = new HashMap<>();
 
     Regressions(SearchRecord earlier, SearchedSystem system, Scope scope) {
-        Stream<Scenario> all =
-                earlier.findings().stream().flatMap(finding -> scenario(finding.scenario(), system, scope));
-        waiting = new ArrayList<>(all.limit(MOST).toList());
+        earlier.findings().forEach(old -> add(old.finding().id(), old.scenario(), system, scope));
+        waiting.subList(Math.min(MOST_EARLIER, waiting.size()), waiting.size()).clear();
     }
 
-    /** Returns the names of earlier and known findings, by the text of their scenario. */
-    static Map<String, List<String>> names(
-            SearchRecord earlier, KnownFindings known, SearchedSystem system, Scope scope) {
-        Map<String, Path> files = new HashMap<>();
-        earlier.findings().forEach(old -> files.put(old.finding().id(), old.scenario()));
-        files.putAll(known.scenarios());
-        Map<String, List<String>> names = new HashMap<>();
-        files.forEach((name, file) -> scenario(file, system, scope)
-                .forEach(one -> names.computeIfAbsent(ScenarioYaml.text(one), unused -> new ArrayList<>())
-                        .add(name)));
-        return names;
+    /** Queues the scenario of a finding, unless this search cannot run it. */
+    void add(String name, Path file, SearchedSystem system, Scope scope) {
+        texts.remove(name);
+        try {
+            Scenario scenario = system.fitted(system.read(file));
+            if (scope.admits(scenario)) {
+                texts.put(name, ScenarioYaml.text(scenario));
+                waiting.add(scenario);
+            }
+        } catch (IOException | RuntimeException outdated) {
+            // The file is gone, or the system file has changed since.
+        }
+    }
+
+    /** Returns the findings whose scenario an episode ran. It says nothing about them unless all its faults struck. */
+    List<String> retriedBy(PlannedEpisode episode, int strikes) {
+        boolean isRetry = episode.author() == null
+                && strikes >= episode.fitted().plan().steps().size();
+        String text = isRetry ? ScenarioYaml.text(episode.fitted()) : "";
+        return texts.keySet().stream()
+                .filter(name -> text.equals(texts.get(name)))
+                .toList();
     }
 
     @Override
@@ -47,16 +58,5 @@ final class Regressions implements Strategy.First {
     @Override
     public Draft draw(DrawContext context) {
         return new Draft(TrafficProfile.USUAL, waiting.get(0).plan().steps());
-    }
-
-    /** Returns the scenario of a finding, unless this search cannot run it. */
-    static Stream<Scenario> scenario(Path file, SearchedSystem system, Scope scope) {
-        try {
-            Scenario scenario = Files.exists(file) ? system.fitted(system.read(file)) : null;
-            return scenario != null && scope.admits(scenario) ? Stream.of(scenario) : Stream.empty();
-        } catch (IOException | RuntimeException outdated) {
-            // The system file has changed since.
-            return Stream.empty();
-        }
     }
 }

@@ -5,7 +5,6 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
@@ -27,6 +26,7 @@ import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
@@ -56,8 +56,6 @@ public final class Scope {
     private final boolean hasOnlyWeakReads;
     private final boolean padsValues;
     private static final int MOST_FAILURES = 3;
-    private static final Set<FaultKind> OF_BYTES =
-            Set.of(FaultKind.STALL, FaultKind.THROTTLE, FaultKind.RESET, FaultKind.SLOW_CLOSE, FaultKind.CORRUPT);
 
     private final SearchedSystem system;
     /** What is left out, by the reason. */
@@ -117,9 +115,6 @@ public final class Scope {
                 obstacle = template.leastNodes() > largest
                         ? "needs more nodes" + (template.equals(usual) ? "" : ", or kill or power to restart the store")
                         : obstacle(sample(template, largest), clients);
-            }
-            if (obstacle == null && system.carriesMessages() && OF_BYTES.contains(template.kind())) {
-                obstacle = "Maelstrom programs exchange whole messages, without connections";
             }
             if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
                 obstacle = system.obstacle(Trigger.parse("file fsync"));
@@ -281,8 +276,7 @@ public final class Scope {
                 && Promises.of(system.capabilities(), scenario.holdTo()).equals(system.promises())
                 && new Hazards(system.promises(), scenario.nodes()).of(scenario).isEmpty()
                 && (crashRules().isStrict()
-                        || scenario.faults().stream()
-                                .noneMatch(fault -> fault instanceof PowerFault power && power.strict()))
+                        || scenario.faults().stream().map(Fault::line).noneMatch(CrashRecord::isStrict))
                 && scenario.plan().steps().stream()
                         .allMatch(step ->
                                 verbs.contains(FaultKind.nameOf(step.fault().line())))

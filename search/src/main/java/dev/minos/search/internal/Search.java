@@ -11,7 +11,6 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.StoreProfile.Measure;
@@ -64,13 +63,12 @@ public final class Search {
     private final JobLimit limit;
     private final List<Job> jobs = new CopyOnWriteArrayList<>();
     private final Suspects suspects = new Suspects();
-    private final Map<String, List<String>> retried;
+    private final Regressions regressions;
+    private final Replays replays;
     private final long began = System.nanoTime();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean knowsValues = new AtomicBoolean();
 
-    private Duration reproducing = Duration.ZERO;
-    private Duration shrinkingKnown = Duration.ZERO;
     private long lastNumber;
     private int mostAtOnce;
 
@@ -113,10 +111,12 @@ public final class Search {
         findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
         lastNumber = directory.earlier().episodes();
         episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
-        retried = Regressions.names(directory.earlier(), settings.known(), system, scope);
-        settings.known().scenarios().values().stream()
-                .flatMap(file -> Regressions.scenario(file, system, scope))
-                .forEach(scenario -> episodes.postpone(PlannedEpisode.repeating(0, scenario)));
+        regressions = new Regressions(directory.earlier(), system, scope);
+        // Episodes has queued the earlier findings already.
+        regressions.waiting.clear();
+        settings.known().scenarios().forEach((name, file) -> regressions.add(name, file, system, scope));
+        regressions.waiting.forEach(scenario -> episodes.postpone(PlannedEpisode.repeating(0, scenario)));
+        replays = new Replays(settings, findings);
         limit = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
         this.system = system;
@@ -130,7 +130,7 @@ public final class Search {
     /** A thread that runs episodes and their replays, on one cluster at a time. */
     private final class Job extends ForwardingSystems {
         private final int index;
-        private final ClusterUse use;
+        private final ClusterUse use = new ClusterUse();
         private final Path work;
         private final WarmCluster warm;
         private long madeNanos;
@@ -145,7 +145,6 @@ public final class Search {
         Job(int index) {
             super(system.systems());
             this.index = index;
-            use = new ClusterUse();
             work = index == 0 ? directory.work() : directory.work().resolve("job-" + (index + 1));
             warm = new WarmCluster(setup(this), work);
             thread = new Thread(this::run, "search-job-" + (index + 1));
@@ -168,9 +167,7 @@ public final class Search {
             isUp = true;
             cluster = system;
             if (start != null && episodes.started(use, system.cluster(), start)) {
-                synchronized (Search.this) {
-                    directory.add(Entry.of(scope.entry()));
-                }
+                recordScope();
             }
             madeNanos = 0;
         }
@@ -197,7 +194,7 @@ public final class Search {
 
     /** @throws IOException if clusters do not start, or the directory cannot be written */
     public void run() throws IOException, InterruptedException {
-        directory.add(Entry.of(scope.entry()));
+        recordScope();
         try {
             for (admit(1); !Waiting.until(this::isOver, Duration.ofSeconds(1)); ) {
                 if (Thread.interrupted()) {
@@ -216,11 +213,14 @@ public final class Search {
                 job.thread.join();
             }
         }
-        Throwable first = failure.get();
-        if (first instanceof RuntimeException unchecked) {
+        rethrow(failure.get());
+    }
+
+    private static void rethrow(@Nullable Throwable cause) throws IOException {
+        if (cause instanceof RuntimeException unchecked) {
             throw unchecked;
-        } else if (first != null) {
-            throw first instanceof IOException io ? io : new IOException(Reason.of(first), first);
+        } else if (cause != null) {
+            throw cause instanceof IOException io ? io : new IOException(Reason.of(cause), cause);
         }
     }
 
@@ -270,17 +270,13 @@ public final class Search {
         if (probesValues) {
             findValueLimits(job);
         }
-        reportLateCrash(job);
+        // A node may crash after its episode was judged. That episode is the likely cause, so it runs again.
+        if (job.warm.hasUnjudgedFailure()) {
+            repeat(job, job.latest.get(0));
+        }
         boolean isBulky = probesValues || next.parts().stream().anyMatch(DataChoices::isBulky);
         if ((isBulky && episodes.isRestartCheap()) || (probesValues && job.use.timeout > 0)) {
             job.warm.discard();
-        }
-    }
-
-    /** A node may crash after its episode was judged. That episode is the likely cause, so it runs again and reports it. */
-    private void reportLateCrash(Job job) throws IOException, InterruptedException {
-        if (job.warm.hasUnjudgedFailure()) {
-            repeat(job, job.latest.get(0));
         }
     }
 
@@ -352,7 +348,6 @@ public final class Search {
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
         CrashRecord crashes = CrashRecord.read(run);
-        Entry.Scope before = scope.entry();
         // The first phase is the start of the cluster.
         Map<String, Long> phases = job.warm.phaseMillis();
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
@@ -362,23 +357,18 @@ public final class Search {
         }
         Entry.Time time =
                 new Entry.Time(events.strikes().size(), phases, elapsed().toMillis());
-        if (!before.equals(scope.entry())) {
-            directory.add(Entry.of(scope.entry()));
-        }
+        recordScope();
         results.forEach(one -> suspects.warn(number, one, listener::line));
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         judged.gatherClusterFiles();
         if (!judged.hasFailed()) {
-            // A scenario that passed without one of its faults says nothing about its finding.
-            boolean isRetry = next.author() == null
-                    && events.strikes().size() >= next.fitted().plan().steps().size();
-            List<String> names = retried.getOrDefault(isRetry ? ScenarioYaml.text(next.fitted()) : "", List.of());
+            List<String> names = regressions.retriedBy(next, events.strikes().size());
             record(judged.entry(episodes.profile(), events, crashes, gap, null, names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return null;
         }
         List<String> known = judged.shown(triage.known());
-        Found found = findings.add(judged, triage, elapsed(), ReplayTime.ofKnown(settings, left(), shrinkingKnown));
+        Found found = findings.add(judged, triage, elapsed(), replays.forKnown(left()));
         record(judged.entry(episodes.profile(), events, crashes, gap, found.finding(), known, time));
         episodes.failed(job.use, next, !found.isNew());
         if (found.isNew()) {
@@ -396,26 +386,16 @@ public final class Search {
     }
 
     private void reproduce(Job job, Found found) throws IOException, InterruptedException {
-        ReplayTime allowed;
+        Replays.Time allowed = found.isNew() ? replays.forNew(left(), episodes.profile()) : replays.forKnown(left());
         synchronized (this) {
-            allowed = found.isNew()
-                    ? ReplayTime.of(settings, left(), reproducing, episodes.profile())
-                    : ReplayTime.ofKnown(settings, left(), shrinkingKnown);
             listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         }
         job.warm.discard();
-        Duration before = elapsed();
-        Entry.Finding replayed =
-                findings.reproduce(found.finding(), found.kind(), job.warm.earlier(), allowed, settings.replays());
+        Entry.Finding replayed = replays.run(found, job.warm.earlier(), allowed, limit.allowed());
         synchronized (this) {
             Entry.Finding recorded = findings.record(replayed);
-            Duration took = elapsed().minus(before).dividedBy(limit.allowed());
-            if (found.isNew()) {
-                reproducing = reproducing.plus(took);
-            } else if (directory.own().newFindings().contains(recorded)) {
+            if (!found.isNew() && directory.own().newFindings().contains(recorded)) {
                 announce(job, recorded);
-            } else {
-                shrinkingKnown = shrinkingKnown.plus(took);
             }
         }
     }
@@ -439,16 +419,17 @@ public final class Search {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
             }
-            if (cause instanceof RuntimeException unchecked) {
-                throw unchecked;
-            }
-            if (cause.getClass() == IOException.class) {
-                // The message may name the nodes' directory, which has moved.
-                String was = job.work.resolve("cluster").toAbsolutePath().toString();
-                throw new IOException(
-                        Reason.of(cause).replace(was, directory.kept(number).toString()), cause);
-            }
-            throw cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
+            // The message may name the nodes' directory, which has moved.
+            String was = job.work.resolve("cluster").toAbsolutePath().toString();
+            String message =
+                    Reason.of(cause).replace(was, directory.kept(number).toString());
+            rethrow(cause.getClass() == IOException.class ? new IOException(message, cause) : cause);
+        }
+    }
+
+    private synchronized void recordScope() throws IOException {
+        if (!directory.own().scopes.contains(scope.entry())) {
+            directory.add(Entry.of(scope.entry()));
         }
     }
 

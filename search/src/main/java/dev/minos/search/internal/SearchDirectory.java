@@ -6,6 +6,7 @@ import dev.minos.scenario.Reason;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class SearchDirectory implements AutoCloseable {
         Files.createDirectories(path);
         tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
         earlier = SearchRecord.read(List.of(path));
-        own.coverage().include(earlier.coverage());
+        own.coverage().startWith(earlier.coverage());
         List<String> running = removeAbandonedWork();
         List<String> continued = earlier.shards().latest().stream()
                 .filter(old -> old.isContinuedBy(start.shard()))
@@ -78,10 +79,8 @@ public final class SearchDirectory implements AutoCloseable {
     /** That of a search that was killed, which holds its lock no longer. Returns the tags of those that run. */
     private List<String> removeAbandonedWork() throws IOException {
         List<String> running = new ArrayList<>();
-        try (Stream<Path> children = Files.list(path)) {
-            for (Path child : children.filter(
-                            one -> one.getFileName().toString().startsWith(WORK))
-                    .toList()) {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(path, WORK + "*")) {
+            for (Path child : children) {
                 try (FileChannel other = FileChannel.open(child.resolve(LOCK), StandardOpenOption.WRITE)) {
                     if (other.tryLock() != null) {
                         Trees.remove(child);

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The findings of one or several searches, what they tried, and what they never reached. */
 public record SearchPage(SearchRecord search, Path home) {
@@ -159,8 +158,7 @@ public record SearchPage(SearchRecord search, Path home) {
         Entry.Finding finding = located.finding();
         Markup text = block(finding.counterexample());
         try {
-            List<Markup> figures =
-                    ReportPage.counterexamples(located.directory().resolve(finding.run()));
+            List<Markup> figures = ReportPage.counterexamples(located.run());
             return Markup.of(
                     "{}<p><a href=\"{}\">The episode's report</a> has its charts and logs.</p>",
                     figures.isEmpty() ? List.of(text) : figures,
@@ -216,35 +214,27 @@ public record SearchPage(SearchRecord search, Path home) {
                         search.inScope(Entry.Scope::events).stream(), search.events().keySet().stream())
                 .distinct()
                 .toList();
-        List<Markup> rows = search.inScope(Entry.Scope::faults).stream()
-                .map(fault -> Markup.of(
-                        "<tr><th scope=\"row\">{}</th>{}{}</tr>",
-                        Formats.visible(FaultText.name(fault), 40),
-                        cell(search.situations().get(fault)),
-                        events.stream()
-                                .map(event -> cell(search.situations().get(fault + " " + event)))
-                                .toList()))
-                .toList();
-        return Markup.of(
-                """
-                <section id="situations"><h3 id="situations-heading">Faults against events</h3>
-                <p class="hint">The number of episodes with a verdict in which the fault struck while the event was in progress.</p>
-                <div class="scroll" tabindex="0" role="group" aria-labelledby="situations-heading"><table>
-                <thead><tr><th scope="col">fault</th><th scope="col" class="n">no event</th>{}</tr></thead>
-                <tbody>{}</tbody>
-                <tfoot><tr><th scope="row">episodes with the event</th><td></td>{}</tr></tfoot></table></div></section>
-                """,
-                headings(events),
-                rows,
-                events.stream().map(event -> cell(search.events().get(event))).toList());
+        List<String> columns =
+                Stream.concat(Stream.of("no event"), events.stream()).toList();
+        List<Markup> rows = new ArrayList<>();
+        for (String fault : search.inScope(Entry.Scope::faults)) {
+            Stream<String> keys =
+                    Stream.concat(Stream.of(fault), events.stream().map(event -> fault + " " + event));
+            rows.add(row(FaultText.name(fault), keys.toList(), search.situations()));
+        }
+        rows.add(Markup.of(
+                "<tr><th scope=\"row\">episodes with the event</th><td></td>{}</tr>", cells(events, search.events())));
+        String hint =
+                "The number of episodes with a verdict in which the fault struck while the event was in progress.";
+        return table("situations", "Faults against events", hint, "fault", columns, rows);
     }
 
     private Markup pairs() {
         Coverage coverage = search.coverage();
-        Map<String, Map<String, Long>> rows = new LinkedHashMap<>();
-        if (!coverage.families().isEmpty()) {
-            coverage.workloads().forEach(name -> rows.put(name, coverage.met().getOrDefault(name, Map.of())));
-        }
+        List<Markup> rows = coverage.workloads().stream()
+                .filter(name -> !coverage.families().isEmpty())
+                .map(name -> row(name, coverage.families(), coverage.met().getOrDefault(name, Map.of())))
+                .toList();
         String hint =
                 "The number of episodes with a verdict in which the workload met a fault of the family, on a full cluster.";
         return table("pairs", "Workloads against faults", hint, "workload", coverage.families(), rows);
@@ -259,45 +249,35 @@ public record SearchPage(SearchRecord search, Path home) {
         String all = Formats.count(search.steps().size(), "step");
         String hint =
                 "The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.";
+        List<Markup> rows = new ArrayList<>();
+        search.steps().forEach((step, counts) -> rows.add(row(step, faults, counts)));
         return table(
-                "steps",
-                "Crash points: " + search.struck() + " of " + all + " struck",
-                hint,
-                "step",
-                faults,
-                search.steps());
+                "steps", "Crash points: " + search.struck() + " of " + all + " struck", hint, "step", faults, rows);
     }
 
     private static Markup table(
-            String id,
-            String heading,
-            String hint,
-            String corner,
-            List<String> columns,
-            Map<String, Map<String, Long>> counts) {
-        List<Markup> rows = new ArrayList<>();
-        counts.forEach((name, row) -> rows.add(Markup.of(
-                "<tr><th scope=\"row\">{}</th>{}</tr>",
-                Formats.visible(name, 300),
-                columns.stream().map(row::get).map(SearchPage::cell).toList())));
+            String id, String heading, String hint, String corner, List<String> columns, List<Markup> rows) {
+        List<Markup> headings = columns.stream()
+                .map(name -> Markup.of("<th scope=\"col\" class=\"n\">{}</th>", Formats.visible(name, 40)))
+                .toList();
         return Markup.when(!rows.isEmpty(), Markup.of("""
                 <section id="{}"><h3 id="{}-heading">{}</h3>
                 <p class="hint">{}</p>
                 <div class="scroll" tabindex="0" role="group" aria-labelledby="{}-heading"><table>
                 <thead><tr><th scope="col">{}</th>{}</tr></thead><tbody>{}</tbody></table></div></section>
-                """, id, id, heading, hint, id, corner, headings(columns), rows));
+                """, id, id, heading, hint, id, corner, headings, rows));
     }
 
-    private static List<Markup> headings(List<String> names) {
-        return names.stream()
-                .map(name -> Markup.of("<th scope=\"col\" class=\"n\">{}</th>", Formats.visible(name, 40)))
+    private static Markup row(String name, List<String> keys, Map<String, Long> counts) {
+        return Markup.of("<tr><th scope=\"row\">{}</th>{}</tr>", Formats.visible(name, 300), cells(keys, counts));
+    }
+
+    private static List<Markup> cells(List<String> keys, Map<String, Long> counts) {
+        return keys.stream()
+                .map(key -> counts.containsKey(key)
+                        ? Markup.of("<td class=\"n\">{}</td>", Formats.count(counts.getOrDefault(key, 0L)))
+                        : Markup.of("<td class=\"n undecided\">never</td>"))
                 .toList();
-    }
-
-    private static Markup cell(@Nullable Long episodes) {
-        return episodes == null
-                ? Markup.of("<td class=\"n undecided\">never</td>")
-                : Markup.of("<td class=\"n\">{}</td>", Formats.count(episodes));
     }
 
     private static Markup list(String heading, List<String> items) {

@@ -1,5 +1,7 @@
 package dev.minos.search.internal;
 
+import static dev.minos.report.internal.html.Formats.count;
+
 import dev.minos.scenario.Conclusion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ public final class SearchRecord {
     private static final int REASON_LENGTH = 240;
 
     private final List<Entry.Start> starts = new ArrayList<>();
-    private final List<Entry.Scope> scopes = new ArrayList<>();
+    final List<Entry.Scope> scopes = new ArrayList<>();
     private final Map<String, Located> findings = new LinkedHashMap<>();
     private final Map<String, Long> occurrences = new HashMap<>();
     private final Map<String, Long> conclusions = new HashMap<>();
@@ -44,10 +46,10 @@ public final class SearchRecord {
     private final Map<String, Map<String, Long>> steps = new TreeMap<>();
     private final Map<String, Long> known = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
-    private final Set<String> listedFaults = new LinkedHashSet<>();
+    final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
-    private final SearchVerdict verdict = new SearchVerdict(this, scopes, listedFaults);
+    private final SearchVerdict verdict = new SearchVerdict(this);
 
     private Shards shards = new Shards(List.of());
     private Entry.@Nullable End end;
@@ -247,7 +249,7 @@ public final class SearchRecord {
         lines.addAll(knownLines());
         unseen().forEach(one -> lines.add(one.text()));
         if (conclusion() != Conclusion.VIOLATED) {
-            lines.addAll(neverMet());
+            lines.addAll(coverage.gaps());
             lines.addAll(neverRan());
         }
         return lines;
@@ -260,11 +262,6 @@ public final class SearchRecord {
                 .map(FaultText::name)
                 .collect(Collectors.joining(", "));
         return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
-    }
-
-    /** A line with the main pairs of a workload and a fault family that are untested; none if there is no such pair. */
-    public List<String> neverMet() {
-        return coverage.gaps();
     }
 
     public Coverage coverage() {
@@ -303,19 +300,13 @@ public final class SearchRecord {
         return shards;
     }
 
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     public List<Entry.Start> starts() {
         return starts;
     }
 
     /** The union of one part of the scopes. */
     public List<String> inScope(Function<Entry.Scope, List<String>> part) {
-        Set<String> all = new LinkedHashSet<>();
-        scopes.forEach(scope -> all.addAll(part.apply(scope)));
-        return List.copyOf(all);
+        return scopes.stream().map(part).flatMap(List::stream).distinct().toList();
     }
 
     /** Returns the new findings, then the known ones, then those of continued invocations. */

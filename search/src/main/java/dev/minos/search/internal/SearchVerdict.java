@@ -1,11 +1,9 @@
 package dev.minos.search.internal;
 
-import static dev.minos.search.internal.SearchRecord.count;
+import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Conclusion;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the outcome of a search: whether it found something new, and otherwise whether it tested enough. */
@@ -14,8 +12,6 @@ final class SearchVerdict {
     private static final int LEAST_PASSED = 3;
 
     private final SearchRecord search;
-    private final List<Entry.Scope> scopes;
-    private final Set<String> listedFaults;
 
     private boolean hasFailedOver;
     private long unstartedInARow;
@@ -23,10 +19,8 @@ final class SearchVerdict {
     private long passedWithFaults;
     private long failedWithFaults;
 
-    SearchVerdict(SearchRecord search, List<Entry.Scope> scopes, Set<String> listedFaults) {
+    SearchVerdict(SearchRecord search) {
         this.search = search;
-        this.scopes = scopes;
-        this.listedFaults = listedFaults;
     }
 
     void add(Entry.Episode episode) {
@@ -90,15 +84,15 @@ final class SearchVerdict {
             return passedWithFaults + " of " + count(withFaults, "episode") + " with faults" + others
                     + "; a third of them must pass";
         }
-        if (search.struck() == 0 && scopes.stream().anyMatch(Entry.Scope::needsCrashPoint)) {
+        if (search.struck() == 0 && search.scopes.stream().anyMatch(Entry.Scope::needsCrashPoint)) {
             return "no fault struck at a step by which the store changes the files of its data directory";
         }
         String upgrade = FaultKind.UPGRADE.verb();
-        if (listedFaults.contains(upgrade)
+        if (search.listedFaults.contains(upgrade)
                 && search.situations().keySet().stream().noneMatch(one -> one.startsWith(upgrade))) {
             return "no node ran the second build in an episode that passed";
         }
-        return !hasFailedOver && scopes.stream().anyMatch(Entry.Scope::needsFailover)
+        return !hasFailedOver && search.scopes.stream().anyMatch(Entry.Scope::needsFailover)
                 ? "no other node took over from a leader in an episode that passed; if none is meant to, add"
                         + " 'promises: {serves: leader}' to the system file"
                 : null;

@@ -6,7 +6,7 @@
  * Regressions, probes, trials and bursts go first. The strategy draws faults with the odds of {@code SearchParameters}
  * and the times of the {@code StoreProfile}, and the {@code Generator} adds workloads and data. The job runs the
  * {@code PlannedEpisode} on its cluster within a budget. {@code Measurements} of the run then update the profile, the
- * {@code EpisodeResult} goes into the {@code Journal}, and {@code Findings} keeps and replays a new failure.
+ * {@code EpisodeResult} goes into the {@code Journal}, and {@code Findings} keeps a new failure for {@code Replays}.
  */
 @NullMarked
 package dev.minos.search.internal;

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FindingsTest {
     private static final FailureKind KIND =
             new FailureKind(FailureKind.Category.ANOMALY, "consistent/order", "a violation", "consistent");
-    private static final ReplayTime NO_TIME = new ReplayTime(Duration.ZERO, false);
+    private static final Replays.Time NO_TIME = new Replays.Time(Duration.ZERO, false);
     private static final String KNOWN = "old: {reason: reported, symptoms: [consistent/order], faults: [kill]}";
 
     private int episodes;
@@ -51,14 +51,15 @@ final class FindingsTest {
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {
         List<String> told = new ArrayList<>();
-        try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
+        try (SearchDirectory directory =
+                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
             Findings findings = new Findings(directory, withoutClusters(), KnownFindings.NONE, told::add);
             RunResult episode = violated(Files.createDirectory(directory.work().resolve("episode")));
 
             Entry.Finding finding = add(findings, directory, KnownFindings.NONE, episode, List.of(KIND), "kill")
                     .finding();
             directory.add(Entry.of(
-                    findings.reproduce(finding, KIND, List.of(), new ReplayTime(Duration.ofSeconds(1), false), 1)));
+                    findings.reproduce(finding, KIND, List.of(), new Replays.Time(Duration.ofSeconds(1), false), 1)));
 
             SearchRecord journal = SearchRecord.read(List.of(directory.path()));
             assertEquals(Conclusion.VIOLATED, journal.conclusion());
@@ -109,7 +110,8 @@ final class FindingsTest {
 
     @Test
     void aSecondFailureOfAnEpisodeIsKept(@TempDir Path out) throws Exception {
-        try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
+        try (SearchDirectory directory =
+                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
             List<String> told = new ArrayList<>();
             EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
             new Findings(directory, withoutClusters(), KnownFindings.NONE, told::add)
@@ -185,6 +187,13 @@ final class FindingsTest {
     }
 
     @Test
+    void aStrictDiskIsAKindBesideItsPowerFailure() {
+        assertEquals(List.of("power"), FaultKinds.of(Stream.of("unsync-drop n1")));
+        assertEquals(List.of("power", "strict-disk"), FaultKinds.of(Stream.of("unsync-drop n1 strict")));
+        assertTrue(FaultKinds.names().containsAll(List.of("power", "strict-disk")));
+    }
+
+    @Test
     void knownLostWritesCoverOnlyWhatALossCanCause(@TempDir Path out) throws Exception {
         KnownFindings known = known(out, KNOWN.replace("consistent/order", "lost-writes"));
         List<FailureKind> symptoms = new ArrayList<>(List.of(FailureKind.LOST_WRITES));
@@ -205,7 +214,8 @@ final class FindingsTest {
     void shrinkingShowsThatAnEpisodeOnlyLookedKnown(@TempDir Path out) throws Exception {
         Entry.Finding kept =
                 search(out, KNOWN, List.of(KIND), "kill pause").groups().get(0).finding();
-        try (SearchDirectory directory = new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1"))) {
+        try (SearchDirectory directory =
+                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
             Findings findings = new Findings(directory, withoutClusters(), known(out, KNOWN), line -> {});
             assertEquals(
                     "old",

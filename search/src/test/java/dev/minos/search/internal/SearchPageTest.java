@@ -111,7 +111,8 @@ final class SearchPageTest {
     void aContinuedSearchNamesOnlyThePairsThatAreLeft() throws IOException {
         Path earlier = Files.createDirectory(search.resolve("search-store"));
         Files.writeString(Journal.create(earlier, "a").file(), PAIRS + episode(3, "expected", "kill", "[]"));
-        try (SearchDirectory next = new SearchDirectory(search, new Entry.Start("store", "minos search", 1, "1/1"))) {
+        try (SearchDirectory next = new SearchDirectory(
+                search, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
             next.add(Entry.of(new Entry.Scope(
                     List.of("registers"), List.of("kill", "pause"), List.of(), List.of(), false, false, false)));
             assertEquals(

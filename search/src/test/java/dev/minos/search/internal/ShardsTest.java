@@ -138,8 +138,8 @@ final class ShardsTest {
     private SearchDirectory begin(String name, String shard, String lines) throws IOException {
         List<Entry> entries = new ArrayList<>();
         new Journal(Files.writeString(out.resolve("lines"), lines)).read(entries::add);
-        SearchDirectory directory =
-                new SearchDirectory(out.resolve(name), new Entry.Start("store", "minos search", 1, shard));
+        SearchDirectory directory = new SearchDirectory(
+                out.resolve(name), new Entry.Start("store", "minos search", 1, shard, "", KnownFindings.NONE));
         for (Entry entry : entries) {
             directory.add(entry);
         }

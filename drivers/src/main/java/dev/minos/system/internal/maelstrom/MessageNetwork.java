@@ -251,9 +251,7 @@ final class MessageNetwork implements Network {
 
     @Override
     public boolean bears(Trouble trouble) {
-        return trouble instanceof Trouble.Cut
-                || trouble instanceof Trouble.Delay
-                || (trouble instanceof Trouble.Packets packets && packets.mishap() != Trouble.Mishap.CORRUPT);
+        return NodeProgram.bears(trouble);
     }
 
     @Override

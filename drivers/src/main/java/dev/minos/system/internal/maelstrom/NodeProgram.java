@@ -3,6 +3,7 @@ package dev.minos.system.internal.maelstrom;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.Durations;
+import dev.minos.fault.Trouble;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -149,5 +150,12 @@ public record NodeProgram(Path bin, List<String> arguments, Latency latency, Tra
                 out.accept("recv " + message.line());
             }
         }
+    }
+
+    /** Returns whether its network, which carries whole messages, can have this fault. */
+    public static boolean bears(Trouble trouble) {
+        return trouble instanceof Trouble.Cut
+                || trouble instanceof Trouble.Delay
+                || (trouble instanceof Trouble.Packets packets && packets.mishap() != Trouble.Mishap.CORRUPT);
     }
 }

@@ -66,22 +66,20 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
     }
 
     public boolean usedStrictDisk() {
-        return faults.stream().anyMatch(CrashRecord::isStrict);
+        return faults.stream().map(FaultWindow::fault).anyMatch(CrashRecord::isStrict);
     }
 
-    private static boolean isStrict(FaultWindow fault) {
-        return is(FaultKind.UNSYNC_DROP, fault) && ((PowerFault) Fault.parse(fault.fault())).strict();
-    }
-
-    private static boolean is(FaultKind kind, FaultWindow fault) {
-        return FaultKind.find(fault.fault()).orElse(null) == kind;
+    /** Returns whether a line is a power failure on a strict disk. */
+    public static boolean isStrict(String fault) {
+        return FaultKind.find(fault).orElse(null) == FaultKind.UNSYNC_DROP
+                && ((PowerFault) Fault.parse(fault)).strict();
     }
 
     /** Each as {@code FAULT at STEP}, without the fault's target. */
     public List<String> struck() {
         return faults.stream()
                 .filter(fault -> steps().contains(fault.evidence().getOrDefault(FileStep.EVIDENCE, "")))
-                .map(fault -> FaultKind.verbOf(fault.fault()) + (isStrict(fault) ? " strict" : "") + " at "
+                .map(fault -> FaultKind.verbOf(fault.fault()) + (isStrict(fault.fault()) ? " strict" : "") + " at "
                         + fault.evidence().get(FileStep.EVIDENCE))
                 .toList();
     }

@@ -84,14 +84,18 @@ public final class LogScan {
 
     /** Whether any of these nodes has a line with these words. */
     public static boolean tells(Path nodes, List<String> names, String words) throws IOException {
+        return unlogged(nodes, names, List.of(words)).isEmpty();
+    }
+
+    /** Returns the texts that no line of these nodes contains. It reads each log at most once. */
+    public static List<String> unlogged(Path nodes, List<String> names, List<String> texts) throws IOException {
+        List<String> missing = new ArrayList<>(texts);
         for (String node : names) {
             try (BufferedReader reader = new NodeOutput(nodes.resolve(node)).reader()) {
-                if (reader.lines().anyMatch(line -> line.contains(words))) {
-                    return true;
-                }
+                reader.lines().takeWhile(line -> !missing.isEmpty()).forEach(line -> missing.removeIf(line::contains));
             }
         }
-        return false;
+        return missing;
     }
 
     /** Describes an exit that is a crash. A service beside the nodes is not grouped with them. */

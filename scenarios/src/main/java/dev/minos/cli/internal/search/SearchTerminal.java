@@ -109,7 +109,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         line(own.sentence());
         own.knownLines().forEach(text -> line("  " + text));
         all.unseen().forEach(one -> line("  " + one.text()));
-        own.neverMet().forEach(pairs -> line("  " + pairs));
+        own.coverage().gaps().forEach(pairs -> line("  " + pairs));
         own.reasons().stream()
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));

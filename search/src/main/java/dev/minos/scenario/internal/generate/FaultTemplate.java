@@ -8,7 +8,6 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Mechanism;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -17,10 +16,9 @@ import java.util.stream.Stream;
 /**
  * A {@link FaultForm} with the traits by which strategies select it.
  *
- * @param weight its share within its family
  * @param leastNodes the smallest cluster in which it is drawn
  */
-public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect effect, double weight, int leastNodes) {
+public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect effect, FaultForm form, int leastNodes) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(.*?)}");
     private static final long LONGEST_RAMP_MILLIS = 30_000;
 
@@ -94,23 +92,27 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
                 .findFirst()
                 .orElse(Shape.OTHER);
         Effect effect = Effect.of(kind, Set.of("all", "all>all", "majority").contains(target));
-        return new FaultTemplate(
-                kind, shape, kind.verb() + " " + form.words(), effect, form.weight(), form.leastNodes());
+        return new FaultTemplate(kind, shape, kind.verb() + " " + form.words(), effect, form, form.leastNodes());
     }
 
     /** The same for the files that match a glob, if the fault takes one. */
     public FaultTemplate onFiles(String glob) {
-        return new FaultTemplate(kind, shape, text.replace("{files}", glob), effect, weight, leastNodes);
+        return new FaultTemplate(kind, shape, text.replace("{files}", glob), effect, form, leastNodes);
     }
 
     /** Returns the fault for episodes that end without a crash. A node may refuse all work after an I/O error, so it needs replicas. */
     public FaultTemplate withoutClosingCrash() {
-        return kind.impact() == Impact.MAY_END ? new FaultTemplate(kind, shape, text, effect, weight, 3) : this;
+        return kind.impact() == Impact.MAY_END ? new FaultTemplate(kind, shape, text, effect, form, 3) : this;
     }
 
-    /** Returns whether it is an I/O error of this request. */
+    /** Returns whether it is an I/O error of this request, which its form names after the target. */
     public boolean fails(DiskTrouble.Operation request) {
-        return kind == FaultKind.DISK_ERROR && text.contains(request.name().toLowerCase(Locale.ROOT));
+        return kind == FaultKind.DISK_ERROR && form.words().split(" ", 3)[1].equalsIgnoreCase(request.name());
+    }
+
+    /** Returns its share within its family. */
+    public double weight() {
+        return form.weight();
     }
 
     /** One instance, to ask whether a system or a machine supports the fault. */

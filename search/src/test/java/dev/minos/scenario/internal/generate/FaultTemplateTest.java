@@ -1,0 +1,24 @@
+package dev.minos.scenario.internal.generate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.fault.DiskTrouble;
+import dev.minos.fault.DiskTroubleFault;
+import dev.minos.fault.internal.kind.FaultKind;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class FaultTemplateTest {
+    @Test
+    void aGlobDoesNotChangeWhichRequestFails() {
+        for (FaultTemplate any : FaultTemplate.of(FaultKind.DISK_ERROR)) {
+            FaultTemplate error = any.onFiles("threads/write-ahead*");
+            DiskTroubleFault parsed = (DiskTroubleFault) error.sample("n1", "n2");
+            assertEquals(
+                    ((DiskTrouble.Faulty) parsed.trouble()).operations(),
+                    Stream.of(DiskTrouble.Operation.values())
+                            .filter(error::fails)
+                            .toList());
+        }
+    }
+}
