@@ -87,16 +87,14 @@ public interface Place {
     }
 
     /**
-     * The scenario as it can run here; what had to be left out is told.
+     * The scenario as it can run here; each part that had to be left out is told.
      *
      * @throws Fitting.UnfitException when nothing worth running is left of it
      */
     default Scenario fitted(Scenario scenario, Consumer<String> told) {
         require(scenario, fault -> Services.problem(fault, services()));
         Fitting.Fitted fitted = fitting().of(UpgradeOptions.fitted(scenario, this), this::obstacle);
-        if (!fitted.leftOut().isEmpty()) {
-            told.accept(scenario.name() + " runs on this system without " + String.join(", ", fitted.leftOut()));
-        }
+        fitted.leftOut().forEach(told);
         return fitted.scenario();
     }
 

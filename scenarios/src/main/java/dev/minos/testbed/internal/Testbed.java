@@ -74,6 +74,7 @@ public final class Testbed {
                 && names.stream().allMatch(name -> Catalogue.suite(name).isPresent());
         List<Scenario> fitted = new ArrayList<>();
         Map<String, String> skipped = new LinkedHashMap<>();
+        Map<String, List<String>> without = new LinkedHashMap<>();
         String lastReason = "";
         Scenario unpromised = null;
         for (Scenario scenario : suite.scenarios()) {
@@ -84,21 +85,20 @@ public final class Testbed {
                 if (problem != null) {
                     throw new Fitting.UnfitException("in " + scenario.name() + ", " + problem);
                 }
-                List<String> remarks = new ArrayList<>();
-                possible = place.fitted(scenario, remarks::add);
-                fitted.add(
-                        isOfASuite(scenario, suite, names) ? Promised.within(possible, place, remarks::add) : possible);
-                remarks.forEach(told);
+                List<String> parts = new ArrayList<>();
+                possible = place.fitted(scenario, parts::add);
+                fitted.add(isOfASuite(scenario, suite, names) ? Promised.within(possible, place, told) : possible);
+                parts.forEach(part -> add(without, part, scenario.name()));
             } catch (Fitting.UnfitException e) {
                 lastReason = String.valueOf(e.getMessage());
                 unpromised = possible == null ? unpromised : possible;
                 if (!mayLeaveOut && possible == null) {
                     throw new UnusableException("Nothing to run: " + lastReason + ".");
                 }
-                told.accept("skipped: " + (possible == null ? "" : scenario.name() + ", because ") + lastReason);
                 skipped.put(scenario.name(), lastReason);
             }
         }
+        tellOmissions(without, skipped, told);
         if (unpromised != null
                 && names.stream().allMatch(DEFAULT_SUITE::equals)
                 && fitted.stream().noneMatch(Scenario::breaks)) {
@@ -108,6 +108,22 @@ public final class Testbed {
             throw new UnusableException("No scenario of '" + suite.name() + "' can run: " + lastReason + ".");
         }
         return new Suite(suite.name(), suite.description(), fitted, skipped);
+    }
+
+    /** Names each missing feature once. The suite's table has the whole reason for each skipped scenario. */
+    private static void tellOmissions(
+            Map<String, List<String>> without, Map<String, String> skipped, Consumer<String> told) {
+        Map<String, List<String>> parts = new LinkedHashMap<>();
+        without.forEach((part, all) -> add(parts, String.join(", ", all) + (all.size() > 1 ? " run" : " runs"), part));
+        parts.forEach((start, all) -> told.accept(start + " on this system without " + String.join(", ", all)));
+        Map<String, List<String>> names = new LinkedHashMap<>();
+        skipped.forEach((name, why) -> add(names, why.replaceFirst("^(the workload )?'.*?' of \\S+", "each"), name));
+        names.forEach((why, all) -> told.accept("skipped: " + String.join(", ", all) + ", because "
+                + (all.size() > 1 ? why : skipped.get(all.get(0)))));
+    }
+
+    private static void add(Map<String, List<String>> groups, String key, String member) {
+        groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(member);
     }
 
     /** A scenario that the user has named or written injects its faults, whatever the store promises. */

@@ -36,7 +36,7 @@ final class PromisedTest {
               read: {consistent: {get: '/{key}', answers: [{status: 200, means: ok}, {status: 404, means: absent}]}}
               write: {put: '/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
             """;
-    private static final String LED = STORE.formatted(", id: /id, leader: /leader");
+    static final String LED = STORE.formatted(", id: /id, leader: /leader");
 
     @TempDir
     Path directory;

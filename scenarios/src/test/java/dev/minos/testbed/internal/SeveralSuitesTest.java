@@ -8,8 +8,11 @@ import dev.minos.scenario.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +41,26 @@ final class SeveralSuitesTest {
                 "A scenario is named twice.",
                 assertThrows(UnusableException.class, () -> suite("quick", file.toString()))
                         .getMessage());
+    }
+
+    @Test
+    void aMissingFeatureIsNamedOnceWithAllItsScenarios(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("store.yaml"), PromisedTest.LED);
+        Place place = Places.of(file.toString());
+        List<String> names = List.of("standard", "transactions");
+        List<String> told = new ArrayList<>();
+        Suite fitted = Testbed.fitted(Testbed.suite(names, place), names, place, told::add);
+
+        for (String feature : List.of("default-read", "needs the capability transactions")) {
+            assertEquals(1, told.stream().filter(line -> line.contains(feature)).count(), told::toString);
+        }
+        assertEquals(
+                fitted.skipped().keySet(),
+                told.stream()
+                        .filter(line -> line.startsWith("skipped: "))
+                        .flatMap(line -> Stream.of(
+                                line.replaceAll("^skipped: |, because .*", "").split(", ")))
+                        .collect(Collectors.toSet()));
     }
 
     private static Suite suite(String... names) throws IOException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -16,7 +17,9 @@ import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
+import dev.minos.testbed.internal.SearchedPlace;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +103,31 @@ final class MaelstromSearchTest {
     }
 
     @Test
+    void faultsOfConnectionsAreLeftOut() {
+        Place place = (Place) Proxy.newProxyInstance(
+                Place.class.getClassLoader(),
+                new Class<?>[] {Place.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("fitting") ? new Fitting(List.of(), Set.of(), Set.of()) : true);
+        SearchedPlace searched = new SearchedPlace(
+                place,
+                (scenario, run) -> {
+                    throw new IOException("no cluster");
+                },
+                List.of(3),
+                Set.of(),
+                "");
+        assertEquals(
+                List.of("corrupt", "reset", "slow-close", "stall", "throttle"),
+                FaultFamily.allTemplates().stream()
+                        .filter(one -> String.valueOf(searched.obstacle(one.sample("n0", "n1")))
+                                .contains("connections"))
+                        .map(FaultTemplate::verb)
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     void otherSystemsLeaveOutAFaultOfTheBusiestNode() throws IOException {
         Place own = Places.of(Places.MINOS);
         Scenario scenario = Catalogue.scenario("isolated-leader")
@@ -109,6 +137,6 @@ final class MaelstromSearchTest {
         List<String> told = new ArrayList<>();
 
         assertEquals(1, own.fitted(scenario, told::add).plan().steps().size());
-        assertEquals(List.of("mine runs on this system without 'isolate busiest'"), told);
+        assertEquals(List.of("'isolate busiest'"), told);
     }
 }
