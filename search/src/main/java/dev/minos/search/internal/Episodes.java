@@ -63,7 +63,7 @@ final class Episodes {
     private final Combinations combinations = new Combinations();
     private final Scheduler scheduler;
     private final StrategyPicker picker;
-    private final Regressions regressions;
+    final Regressions regressions;
     private final FailoverProbe probe;
     private final TimeoutTrial trial;
     private final Bursts bursts = new Bursts();

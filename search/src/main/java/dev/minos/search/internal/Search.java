@@ -111,11 +111,8 @@ public final class Search {
         findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
         lastNumber = directory.earlier().episodes();
         episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
-        regressions = new Regressions(directory.earlier(), system, scope);
-        // Episodes has queued the earlier findings already.
-        regressions.waiting.clear();
+        regressions = episodes.regressions;
         settings.known().scenarios().forEach((name, file) -> regressions.add(name, file, system, scope));
-        regressions.waiting.forEach(scenario -> episodes.postpone(PlannedEpisode.repeating(0, scenario)));
         replays = new Replays(settings, findings);
         limit = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
