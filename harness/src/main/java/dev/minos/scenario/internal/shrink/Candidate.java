@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Plan;
+import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,6 +104,12 @@ record Candidate(Plan plan, Duration tail, Duration age) {
     Candidate repeated() {
         Duration round = plan.length().plus(LONGEST_PAUSE);
         return new Candidate(plan.and(plan.after(round)).and(plan.after(round.multipliedBy(2))), tail, age);
+    }
+
+    /** A power failure at a fixed time meets the same step of the store only by luck, so a short plan is repeated. */
+    Candidate repeatedIfLucky() {
+        boolean crashes = plan.steps().stream().anyMatch(step -> step.fault() instanceof PowerFault);
+        return crashes && !plan.isAdaptive() && repeated().size() <= FEW ? repeated() : this;
     }
 
     /** Returns these faults once the others are over. Several chains cannot all wait for that, so they stay as they are. */

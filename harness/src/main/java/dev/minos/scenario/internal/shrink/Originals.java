@@ -63,7 +63,9 @@ record Originals(
                     onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
             alone = new Candidate(alone.plan(), MARGIN.plusNanos(Math.max(0, idleNanos)));
         }
-        Candidate plain = (hasLeader ? new Candidate(roles.in(alone.plan()), alone.tail()) : alone).readable();
+        Candidate byRole = new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail())
+                .keeping(position -> onset.follows(starts.get(position)));
+        Candidate plain = new Candidate(byRole.plan(), alone.tail()).readable();
         Candidate aged = Aging.of(run, plain);
         Set<Candidate> forms = new LinkedHashSet<>(List.of(plain, aged));
         forms.add(alone.readable());
@@ -76,7 +78,8 @@ record Originals(
                 stop != null && stop.nanos() <= RunInfo.read(run.path()).endedNanos()
                         ? recorded.scenario()
                         : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
-        return new Originals(scenario, recorded.seed(), List.copyOf(forms), aged, suspects, onset.nearest());
+        return new Originals(
+                scenario, recorded.seed(), List.copyOf(forms), aged.repeatedIfLucky(), suspects, onset.nearest());
     }
 
     static Candidate faults(Scenario scenario) {

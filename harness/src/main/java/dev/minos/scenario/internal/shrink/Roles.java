@@ -38,8 +38,10 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
     /**
      * A fault of the one node that led at its time targets {@code leader}. Other names become {@code first-leader} and
      * {@code follower-N}, which keeps different nodes different. Without a leader the plan stays as it is.
+     *
+     * @param starts when the steps struck, as far as that is known, since those of an adaptive plan do not say it
      */
-    Plan in(Plan plan) {
+    Plan in(Plan plan, List<Long> starts) {
         Optional<String> first = leaderAt(phaseNanos)
                 .or(() -> samples.stream().filter(Roles::leads).map(Roles::node).findFirst());
         if (first.isEmpty()) {
@@ -51,9 +53,15 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
         }
         List<Plan.Step> steps = new ArrayList<>();
         for (Plan.Step step : plan.steps()) {
-            // The steps of an adaptive plan do not say when they struck.
+            int position = steps.size();
+            boolean isKnown = position < starts.size() && starts.get(position) != Onset.NEVER;
+            // Steps that overlap, or wait for an event, may depend on hitting the same node as another.
+            boolean standsAlone = plan.steps().stream()
+                    .skip(position)
+                    .limit(2)
+                    .allMatch(one -> one.start() == Plan.Start.THEN && one.trigger() == null);
             Optional<String> leader = plan.isAdaptive()
-                    ? Optional.empty()
+                    ? isKnown && standsAlone ? leaderAt(starts.get(position)) : Optional.empty()
                     : leaderAt(phaseNanos + step.at().toNanos());
             steps.add(step.withFault(renamed(step.fault(), aliases, leader)));
         }
@@ -65,11 +73,13 @@ record Roles(List<String> nodes, List<JsonNode> samples, long phaseNanos) {
         List<String> named = WORD.matcher(line)
                 .results()
                 .map(MatchResult::group)
-                .filter(aliases::containsKey)
+                .filter(word -> aliases.containsKey(word) || aliases.containsValue(word))
                 .toList();
-        boolean isOfLeader =
-                named.equals(leader.stream().toList()) && !FIXED.matcher(line).find();
-        Map<String, String> names = isOfLeader && leader.isPresent() ? Map.of(leader.get(), "leader") : aliases;
+        boolean isOfLeader = named.size() == 1
+                && leader.filter(node -> named.contains(node) || named.contains(aliases.get(node)))
+                        .isPresent()
+                && !FIXED.matcher(line).find();
+        Map<String, String> names = isOfLeader ? Map.of(named.get(0), "leader") : aliases;
         return Fault.parse(WORD.matcher(line)
                 .replaceAll(word -> Matcher.quoteReplacement(names.getOrDefault(word.group(), word.group()))));
     }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans with triggers and roles. */
 final class CandidateTest {
@@ -39,6 +41,16 @@ final class CandidateTest {
         assertEquals(Timing.AS_PLANNED, smallest.timing().time());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1s +1s unsync-drop n1, 3", "1s +1s pause n1, 1", "1s +1s on file fsync: unsync-drop it, 1"})
+    void onlyAPowerFailureAtAFixedTimeIsRepeated(String step, int steps) {
+        assertEquals(
+                steps,
+                new Candidate(Plan.parse(List.of(step)), Duration.ZERO)
+                        .repeatedIfLucky()
+                        .size());
+    }
+
     @Test
     void earlierEpisodesHaveTimeForTheirTriggers() {
         Candidate last = new Candidate(Plan.parse(List.of("0s +1s pause leader")), Duration.ZERO);
@@ -60,8 +72,31 @@ final class CandidateTest {
                         "2s +1s cut follower-2>first-leader",
                         "4s +1s kill leader",
                         "5s +1s pause follower-1,first-leader"),
-                roles.in(plan).lines());
-        assertEquals(plan, new Roles(roles.nodes(), List.of(), 0).in(plan));
+                roles.in(plan, List.of()).lines());
+        assertEquals(plan, new Roles(roles.nodes(), List.of(), 0).in(plan, List.of()));
+    }
+
+    @Test
+    void aStepOfAChainTargetsTheLeaderIfItsNodeLedAndNoOtherStepDependsOnIt() {
+        Roles roles = new Roles(List.of("n1", "n2", "n3"), List.of(leads("n2", 0), leads("n3", 3)), 0);
+        Plan plan = Plan.parse(List.of(
+                "0s +1s on write: pause it",
+                "then 3s +1s disk-full follower-2",
+                "then 0s +1s disk-full first-leader",
+                "then 0s +1s disk-full follower-2",
+                "with 0s +1s kill follower-2"));
+        List<Long> starts =
+                Stream.of(0, 4, 5, 6, 6).map(second -> second * 1_000_000_000L).toList();
+        assertEquals(
+                List.of(
+                        "pause it",
+                        "disk-full leader",
+                        "disk-full first-leader",
+                        "disk-full follower-2",
+                        "kill follower-2"),
+                roles.in(plan, starts).steps().stream()
+                        .map(step -> step.fault().line())
+                        .toList());
     }
 
     @Test
@@ -70,7 +105,7 @@ final class CandidateTest {
         Plan plan = Plan.parse(List.of("1s +1s truncate n2 **/leader-epoch-checkpoint"));
         assertEquals(
                 List.of("1s +1s truncate leader **/leader-epoch-checkpoint"),
-                roles.in(plan).lines());
+                roles.in(plan, List.of()).lines());
     }
 
     private static JsonNode leads(String node, int second) {
