@@ -105,6 +105,8 @@ class CheckOptionsTest {
         List<String> histories = List.of(
                 ok("write", "1") + ok("write", "2") + ok("read", "nil", "1"),
                 ok("write", "1") + ok("read", "nil", "0"),
+                ok("read", "nil", "nil") + ok("read", "nil", "4"),
+                ok("write", "1") + failed("cas", "[2 3]") + ok("read", "nil", "3"),
                 ok("write", "1") + ok("write", "2") + ok("read", "nil", "1.0"),
                 ok("read", "nil", "nil") + ok("write", "1") + failed("write", "3") + ok("read", "nil", "4"),
                 ok("write", "1") + ok("read", "nil", "2") + failed("write", "2"));

@@ -105,8 +105,9 @@ public final class Hints {
             hints.add("a read of nil means \"absent\" here, but Knossos accepts it in any state: with --nil-read any "
                     + anyNil.words());
         }
-        InitialHint both =
-                hints.isEmpty() && readsNil() ? InitialHint.find(trials, Models.withNilRead(NilRead.ANY, plain)) : null;
+        InitialHint both = hints.isEmpty() && readsNil() && !beginsEmpty()
+                ? InitialHint.find(trials, Models.withNilRead(NilRead.ANY, plain))
+                : null;
         if (both != null) {
             hints.add("the initial value and reads of nil would explain this together: with " + both.option()
                     + " --nil-read any " + both.effect().words());
@@ -117,12 +118,31 @@ public final class Hints {
     }
 
     private boolean readsNil() {
-        return operations.stream()
-                .filter(op -> op.outcome() == Outcome.OK)
-                .anyMatch(op -> Transactions.areOf(plain)
-                        ? Transactions.steps(op.result()).stream()
-                                .anyMatch(step -> step.reads() && step.value() == null)
-                        : op.f().equals(Operation.READ) && op.result() == null);
+        return operations.stream().flatMap(op -> steps(op).stream()).anyMatch(Transactions.Step::readsNil);
+    }
+
+    /** Whether a read of nil began before anything else succeeded on its object, which contradicts an initial value. */
+    private boolean beginsEmpty() {
+        Map<Object, Integer> firstSuccess = new HashMap<>();
+        for (Operation op : operations) {
+            for (Transactions.Step step : steps(op)) {
+                if (step.readsNil() && op.invoked() < firstSuccess.getOrDefault(step.register(), History.NEVER)) {
+                    return true;
+                }
+                firstSuccess.merge(step.register(), op.completed(), Math::min);
+            }
+        }
+        return false;
+    }
+
+    /** The steps of a successful operation; one that is no transaction is a single step. */
+    private List<Transactions.Step> steps(Operation op) {
+        if (op.outcome() != Outcome.OK) {
+            return List.of();
+        }
+        return Transactions.areOf(plain)
+                ? Transactions.steps(op.result() == null ? op.argument() : op.result())
+                : List.of(new Transactions.Step(op.f().equals(Operation.READ), "", op.result()));
     }
 
     /** An operation that is recorded as failed and seems to have taken effect. */
@@ -132,6 +152,9 @@ public final class Hints {
                         && mayHaveTakenEffect(op)
                         && op.invoked() < counterexample.culprit().completed()
                         && !op.equals(counterexample.culprit()))
+                .filter(op -> !op.f().equals(Operation.CAS)
+                        || trials.passes(
+                                InitialHint.upTo(counterexample.culprit(), operations, op::equals), trials.model()))
                 .findFirst()
                 .orElse(null);
         // The counterexample names a failed write if no other operation wrote the value that was read.

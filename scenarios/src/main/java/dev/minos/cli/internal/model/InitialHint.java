@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +52,7 @@ record InitialHint(String option, Trials.Effect effect) {
     /** A hint at an initial value that explains everything up to the culprit, with the violation that then remains. */
     static List<String> partial(Trials trials, Model<?> plain, Operation culprit) {
         List<Operation> shown = trials.operations(trials.violated[0]);
-        History prefix = Rewrites.withIndeterminate(
-                shown.stream().filter(op -> op.invoked() < culprit.completed()).toList(),
-                op -> op.outcome() == Outcome.OK && op.completed() > culprit.completed());
+        History prefix = upTo(culprit, shown, op -> false);
         for (Object guess : Transactions.areOf(plain)
                 ? new HashSet<>(InitialGuesses.ofRegisters(shown).values())
                 : InitialGuesses.of(plain, shown)) {
@@ -67,6 +66,15 @@ record InitialHint(String option, Trials.Effect effect) {
             }
         }
         return List.of();
+    }
+
+    /** The operations as they were known when {@code last} completed, with the doubted ones made indeterminate. */
+    static History upTo(Operation last, List<Operation> operations, Predicate<Operation> doubted) {
+        return Rewrites.withIndeterminate(
+                operations.stream()
+                        .filter(op -> op.invoked() < last.completed())
+                        .toList(),
+                doubted.or(op -> op.outcome() == Outcome.OK && op.completed() > last.completed()));
     }
 
     private static @Nullable InitialHint common(Trials trials, Model<?> plain, @Nullable Object value) {

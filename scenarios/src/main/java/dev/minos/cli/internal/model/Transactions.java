@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class Transactions {
     private static final Set<String> READS = Set.of("r", ":r", "read", ":read");
 
-    record Step(boolean reads, Object register, @Nullable Object value) {}
+    record Step(boolean reads, Object register, @Nullable Object value) {
+        boolean readsNil() {
+            return reads && value == null;
+        }
+    }
 
     private Transactions() {}
 
