@@ -20,6 +20,7 @@ import dev.minos.checker.internal.search.GuidedSearch;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.internal.zones.Zones;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -215,8 +216,12 @@ public record KeyDecider(KeyHistory history, SearchBudget budget) {
 
     /** A part of the violated history that is still violated and cannot be relaxed further, as far as time allows. */
     public SubHistory minimize(Finding violated, long decidingNanos) {
+        return minimize(new Minimizer.Task(history, violated, Set.of()), decidingNanos);
+    }
+
+    SubHistory minimize(Minimizer.Task task, long decidingNanos) {
         SearchBudget little = budget.violationFound(decidingNanos);
-        return Minimizer.minimize(history, violated.blame(), part -> judge(part, little));
+        return Minimizer.minimize(task, part -> judge(part, little));
     }
 
     /** UNKNOWN of a part that would take too many steps. */

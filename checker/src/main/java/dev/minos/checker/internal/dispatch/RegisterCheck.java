@@ -18,6 +18,7 @@ import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.explain.HeldValue;
 import dev.minos.checker.internal.explain.OtherKeys;
 import dev.minos.checker.internal.explain.ReadAge;
+import dev.minos.checker.internal.minimize.Minimizer.Task;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.InitialValues;
@@ -26,12 +27,15 @@ import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a register model, in normal form. One thread. */
 public final class RegisterCheck implements PartCheck.Decider {
     private static final long NO_BOUND = -1;
+    /** If the history contradicts the explanations of so many proofs, the last is shown without a cause. */
+    private static final int MOST_PROOFS = 4;
 
     private final History history;
     private final Partition partition;
@@ -117,21 +121,31 @@ public final class RegisterCheck implements PartCheck.Decider {
 
     private KeyResult violated(int part, KeyHistory normalForm, KeyDecider decider, Decided decided, Stopwatch clock) {
         clock.decided();
-        SubHistory smallest = decider.minimize(decided.finding(), clock.read().nanos());
-        KeyHistory minimal = smallest.history();
-        Recheck recheck = decider.recheck(minimal);
-        if (recheck == Recheck.CONTRADICTED) {
-            Finding bug = Finding.unknown("the checker is wrong (please report this history): the engine "
-                    + decided.engine() + " returned a counterexample that is linearizable: " + minimal);
-            return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
+        HeldValue held = new HeldValue(history, normalForm, initialValues.of(PartCheck.key(history, partition, part)));
+        Task task = new Task(normalForm, decided.finding(), Set.of());
+        Counterexample counterexample = null;
+        Recheck recheck = Recheck.NOT_DONE;
+        for (int proofs = 1; counterexample == null; proofs++) {
+            SubHistory smallest = decider.minimize(task, clock.read().nanos());
+            KeyHistory minimal = smallest.history();
+            recheck = decider.recheck(minimal);
+            if (recheck == Recheck.CONTRADICTED) {
+                Finding bug = Finding.unknown("the checker is wrong (please report this history): the engine "
+                        + decided.engine() + " returned a counterexample that is linearizable: " + minimal);
+                return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
+            }
+            boolean unfinished = smallest.isUnfinished();
+            Explanation explanation = new Explanation(held, operations(part), minimal, unfinished, otherKeys);
+            Counterexample proposed = explanation.counterexample(decider.ofProof());
+            Task better = explanation.objection(task, decider.ofProof());
+            if (better == null) {
+                counterexample = proposed;
+            } else if (better.equals(task) || unfinished || proofs == MOST_PROOFS) {
+                counterexample = new Explanation(held, operations(part), minimal, unfinished, otherKeys).withoutCause();
+            } else {
+                task = better;
+            }
         }
-        Counterexample counterexample = new Explanation(
-                        new HeldValue(history, normalForm, initialValues.of(PartCheck.key(history, partition, part))),
-                        operations(part),
-                        minimal,
-                        smallest.isUnfinished(),
-                        otherKeys)
-                .counterexample(decider.ofProof());
         if (boundNanos != NO_BOUND) {
             counterexample = ReadAge.addedTo(counterexample, boundNanos);
         }

@@ -28,24 +28,25 @@ import org.jspecify.annotations.Nullable;
 final class ChainExplanation {
     private final ViolatedPart part;
     private final KeyHistory h;
-    private final KeyHistory whole;
     private final Function<KeyHistory, Finding> decider;
 
     /** The operations of the part with their times in the whole history. Their source is their number in the part. */
     private final List<Update> timed = new ArrayList<>();
 
-    ChainExplanation(ViolatedPart part, KeyHistory whole, Function<KeyHistory, Finding> decider) {
+    ChainExplanation(ViolatedPart part, Function<KeyHistory, Finding> decider) {
         this.part = part;
         this.h = part.h;
-        this.whole = whole;
         this.decider = decider;
-        for (int at = 0; at < whole.size && timed.size() < h.size; at++) {
-            int op = timed.size();
-            if (whole.source[at] == h.source[op]) {
-                long end = whole.required(at) ? whole.completed[at] : Update.NEVER;
-                timed.add(new Update(
-                        h.guard[op], h.guarded[op], h.effect[op], whole.invoked[at], end, op, KeyHistory.NO_VERSION));
-            }
+        for (int op = 0; op < h.size; op++) {
+            Update recorded = Intervals.of(part.whole, part.inWhole[op]);
+            timed.add(new Update(
+                    h.guard[op],
+                    h.guarded[op],
+                    h.effect[op],
+                    recorded.invoked(),
+                    recorded.completed(),
+                    op,
+                    KeyHistory.NO_VERSION));
         }
     }
 
@@ -81,7 +82,8 @@ final class ChainExplanation {
                         .filter(op -> precedes(op, culprit) && h.guard[op] != DIFFERS)
                         .findFirst()
                         .orElse(-1);
-        if (proof < 0 || (!h.required(culprit) && omitsWriter(culprit, next))) {
+        if (proof < 0
+                || (!h.required(culprit) && part.notRewritten(next, culprit).omittedWrite(part) >= 0)) {
             return null;
         }
         // Another use of the value at that time is part of the contradiction.
@@ -120,17 +122,17 @@ final class ChainExplanation {
         String value = part.value(h.guarded[culprit]);
         part.roles.put(part.operations.get(Math.min(other, culprit)).index(), "replaced " + value);
         part.roles.put(part.operations.get(Math.max(other, culprit)).index(), "replaced the same " + value);
-        String sentence = part.who(culprit) + " and " + part.who(other)
-                + " both succeeded; no write can have restored the expected value between them";
+        part.claims.addAll(List.of(part.notRewritten(other, culprit), part.notRewritten(culprit, other)));
+        int[] writers = part.allWritersSeenBy(culprit);
+        long from = timed.get(Math.min(other, culprit)).invoked();
+        long to = Math.max(timed.get(other).completed(), timed.get(culprit).completed());
+        boolean contested = (writers.length > 1 || h.guarded[culprit] == h.initial)
+                && Arrays.stream(writers)
+                        .anyMatch(at -> part.whole.completed[at] > from && part.whole.invoked[at] < to);
+        String sentence = part.who(culprit) + " and " + part.who(other) + " both succeeded; "
+                + (contested ? "the other operations leave no write to restore" : "no write can have restored")
+                + " the expected value between them";
         return part.build(Kind.DOUBLE_SWAP, sentence, culprit, part.operations.get(other));
-    }
-
-    /** The proof did not need the culprit's response, so it may lack a write that explains it. */
-    private boolean omitsWriter(int culprit, int next) {
-        return Arrays.stream(part.allWritersSeenBy(culprit))
-                .filter(at -> whole.invoked[at] < timed.get(culprit).completed()
-                        && whole.completed[at] > timed.get(next).invoked())
-                .anyMatch(at -> Arrays.stream(h.source).noneMatch(source -> source == whole.source[at]));
     }
 
     /** By bisection; -1 if a prefix cannot be decided. */

@@ -8,6 +8,7 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.Counterexample.Kind;
 import dev.minos.checker.Finding;
 import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.minimize.Minimizer.Task;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -51,7 +52,7 @@ public final class Explanation {
 
     /** {@code decider} decides parts of the proof, and may answer UNKNOWN. */
     public Counterexample counterexample(Function<KeyHistory, Finding> decider) {
-        ChainExplanation chain = new ChainExplanation(part, whole, decider);
+        ChainExplanation chain = new ChainExplanation(part, decider);
         boolean isLong = h.size > ViolatedPart.ROWS;
         Counterexample found = unwritten();
         found = found == null && isLong ? chain.refused() : found;
@@ -66,6 +67,20 @@ public final class Explanation {
         found = found != null ? found : order.contradiction();
         found = found != null ? found : order.whileThere();
         return found != null ? found : order.other();
+    }
+
+    /** After {@link #counterexample}, returns the first {@link HistoryClaim#objection} to it, or null if it is true. */
+    public @Nullable Task objection(Task task, Function<KeyHistory, Finding> decider) {
+        Task better = null;
+        for (HistoryClaim claim : part.claims) {
+            better = better != null ? better : claim.objection(part, task, decider);
+        }
+        return better;
+    }
+
+    /** An alternative to {@link #counterexample} that names no cause, and so claims nothing of omitted operations. */
+    public Counterexample withoutCause() {
+        return order.other();
     }
 
     /** A value that was never written, or not before it was seen. The whole history decides, since the part omits writes. */
@@ -160,6 +175,8 @@ public final class Explanation {
                 if (same
                         && part.setters(h.guarded[op]) + (h.guarded[op] == h.initial ? 1 : 0) == 1
                         && h.guarded[op] != ABSENT) {
+                    part.claims.add(part.notRewritten(other, op));
+                    part.claims.add(part.notRewritten(op, other));
                     part.roles.put(part.operations.get(op).index(), "replaced " + part.value(h.guarded[op]));
                     part.roles.put(
                             part.operations.get(other).index(), "replaced the same " + part.value(h.guarded[op]));

@@ -22,14 +22,10 @@ public record HeldValue(
     /**
      * A clause such as "; the register held 7". Empty if the writes allow what the operation saw, or say nothing.
      *
-     * @param observer the operation's number in the recorded history
+     * @param op the operation's number in {@link #whole}
      */
-    String during(int observer) {
-        int op = 0;
-        while (op < whole.size && whole.source[op] != observer) {
-            op++;
-        }
-        if (op == whole.size || whole.guard[op] != KeyHistory.EQUALS) {
+    String during(int op) {
+        if (whole.guard[op] != KeyHistory.EQUALS) {
             return "";
         }
         int latest = lastAcknowledged(op);
@@ -53,13 +49,8 @@ public record HeldValue(
                         " or ", possible.values().stream().map(this::value).toList());
     }
 
-    /** The operations of the whole history that set the value that {@code recorded} has in a column of {@link #whole}. */
-    int[] writers(int recorded, int[] column) {
-        int op = 0;
-        while (whole.source[op] != recorded) {
-            op++;
-        }
-        int value = column[op];
+    /** The operations of the whole history that set the value. */
+    int[] writers(int value) {
         return IntStream.range(0, whole.size)
                 .filter(other -> whole.effect[other] == value)
                 .toArray();

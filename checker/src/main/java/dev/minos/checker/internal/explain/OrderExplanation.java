@@ -92,6 +92,7 @@ final class OrderExplanation {
 
     /** The culprit saw a state older than the one that {@code newer} shows; {@code reason} ends the sentence. */
     Counterexample stale(int culprit, int newer, String reason) {
+        part.claims.add(part.notRewritten(newer, culprit));
         boolean written = h.effect[newer] != KEEP;
         int state = written ? h.effect[newer] : h.guarded[newer];
         boolean nothing = h.guarded[culprit] == ABSENT;
@@ -171,6 +172,8 @@ final class OrderExplanation {
 
     /** The value {@code a} is the one that was shown last. */
     private Counterexample contradiction(int a, int b, int[] first, int[] last) {
+        part.claims.add(part.notRewritten(first[b], last[a]));
+        part.claims.add(part.notRewritten(first[a], last[b]));
         String sentence = part.what(last[a]) + " although " + shown(first[b], b) + " before it began; "
                 + part.what(last[b]) + " although " + shown(first[a], a)
                 + " before that began; each value was written once only" + part.among(a, b)
@@ -214,6 +217,8 @@ final class OrderExplanation {
     }
 
     private Counterexample whileThere(int op, int first, int last) {
+        part.claims.add(part.notRewritten(first, last));
+        part.claims.add(part.notRewritten(first, op));
         int value = h.guarded[last];
         String there = part.value(value);
         part.roles.put(part.operations.get(first).index(), "shows that " + there + " was there before");
@@ -253,7 +258,10 @@ final class OrderExplanation {
     /** Who can have set what {@code culprit} saw. */
     private String writers(int culprit) {
         int value = h.guarded[culprit];
-        if (!part.observes(culprit) || value == ABSENT || value == h.initial) {
+        if (!part.observes(culprit)
+                || value == ABSENT
+                || value == h.initial
+                || part.notRewritten(0, culprit).omittedWrite(part) >= 0) {
             return "";
         }
         String[] able = IntStream.range(0, h.size)

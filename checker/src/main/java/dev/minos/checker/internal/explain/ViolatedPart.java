@@ -30,6 +30,11 @@ final class ViolatedPart {
     private static final int LAST = 3;
 
     final KeyHistory h;
+    final KeyHistory whole;
+    /** The number of each operation in the whole history, ascending. */
+    final int[] inWhole;
+    /** The sentence is true of the whole history only if these are. */
+    final List<HistoryClaim> claims = new ArrayList<>();
     /** The operations as they were recorded, and what part each plays, by its index. */
     final List<Operation> operations = new ArrayList<>();
 
@@ -50,6 +55,13 @@ final class ViolatedPart {
     ViolatedPart(HeldValue held, KeyHistory minimal, boolean unfinished) {
         this.held = held;
         this.h = minimal;
+        this.whole = held.whole();
+        this.inWhole = new int[h.size];
+        for (int at = 0, op = 0; op < h.size; at++) {
+            if (whole.source[at] == h.source[op]) {
+                inWhole[op++] = at;
+            }
+        }
         this.unfinished = unfinished;
         this.setter = new int[h.values];
         this.setters = new int[h.values];
@@ -71,6 +83,14 @@ final class ViolatedPart {
     /** The operation's number in the recorded history. */
     int root(int op) {
         return h.source[op];
+    }
+
+    boolean omits(int ofWhole) {
+        return Arrays.binarySearch(inWhole, ofWhole) < 0;
+    }
+
+    HistoryClaim.NotRewritten notRewritten(int since, int observer) {
+        return new HistoryClaim.NotRewritten(inWhole[since], inWhole[observer]);
     }
 
     private String defaultRole(int op) {
@@ -126,16 +146,16 @@ final class ViolatedPart {
 
     /** The writes of what {@code op} saw in the whole history, as its operations, in the order of invocation. */
     int[] allWritersSeenBy(int op) {
-        return held.writers(root(op), held.whole().guarded);
+        return held.writers(whole.guarded[inWhole[op]]);
     }
 
     /** The limit of a count of writes: empty if the whole history has no more writes of these values than the part. */
     String among(int... values) {
         for (int op = 0; op < h.size; op++) {
             for (int value : values) {
-                int[] column = h.effect[op] == value ? held.whole().effect : held.whole().guarded;
+                int[] column = h.effect[op] == value ? whole.effect : whole.guarded;
                 boolean names = h.effect[op] == value || (h.guard[op] == EQUALS && h.guarded[op] == value);
-                if (names && held.writers(root(op), column).length > setters[value]) {
+                if (names && held.writers(column[inWhole[op]]).length > setters[value]) {
                     return " among these operations";
                 }
             }
@@ -201,6 +221,7 @@ final class ViolatedPart {
     }
 
     Counterexample refusal(int op) {
+        claims.add(new HistoryClaim.WronglyRefused(inWhole[op]));
         return build(
                 Kind.WRONG_REFUSAL,
                 who(op) + " was refused because the value was not " + value(h.guarded[op])
@@ -211,7 +232,7 @@ final class ViolatedPart {
 
     /** What the register held instead of what {@code op} saw, as a clause; empty if the writes do not show that. */
     String held(int op) {
-        return observes(op) ? held.during(root(op)) : "";
+        return observes(op) ? held.during(inWhole[op]) : "";
     }
 
     String who(int op) {

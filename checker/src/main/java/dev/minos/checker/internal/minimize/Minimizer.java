@@ -1,9 +1,11 @@
 package dev.minos.checker.internal.minimize;
 
+import dev.minos.checker.Finding;
 import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -23,8 +25,15 @@ public final class Minimizer {
     /** Whether a part was met, since this was last asked, of which nobody knows. */
     private boolean undecided;
 
-    private Minimizer(KeyHistory history, Function<KeyHistory, Answer> judge) {
-        this.best = SubHistory.all(history);
+    /**
+     * A violated history to minimize.
+     *
+     * @param pinned the sources of the writes that must stay even if they were overwritten unseen
+     */
+    public record Task(KeyHistory history, Finding violated, Set<Integer> pinned) {}
+
+    private Minimizer(Task task, Function<KeyHistory, Answer> judge) {
+        this.best = SubHistory.all(task.history(), task.pinned());
         this.judge = judge;
     }
 
@@ -33,10 +42,14 @@ public final class Minimizer {
      * or throws {@link SearchBudget.Exceeded} when nothing is left to decide with.
      */
     public static SubHistory minimize(KeyHistory history, int[] blame, Function<KeyHistory, Answer> judge) {
-        Minimizer minimizer = new Minimizer(history, judge);
+        return minimize(new Task(history, Finding.no("", blame), Set.of()), judge);
+    }
+
+    public static SubHistory minimize(Task task, Function<KeyHistory, Answer> judge) {
+        Minimizer minimizer = new Minimizer(task, judge);
         boolean finished = true;
         try {
-            minimizer.minimize(blame);
+            minimizer.minimize(task.violated().blame());
             finished = !minimizer.undecided;
         } catch (SearchBudget.Exceeded spent) {
             finished = false; // What is left convicts the history just as well.

@@ -145,7 +145,7 @@ public final class OldWrites {
         IntList old = new IntList();
         for (int event : h.events) {
             int op = ~event;
-            if (event < 0 && fates.kept(op) && isOld(op) && !isLastWitness(op)) {
+            if (event < 0 && fates.kept(op) && isOld(op) && !fates.pinned(op) && !isLastWitness(op)) {
                 setters[h.effect[op]]--;
                 old.add(op);
             }

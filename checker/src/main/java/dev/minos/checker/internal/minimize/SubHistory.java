@@ -5,6 +5,7 @@ import static dev.minos.checker.KeyHistory.NEVER;
 
 import dev.minos.checker.KeyHistory;
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * A part of a history: each operation is kept, weakened to one that may or may not have happened, or dropped. Building
@@ -17,19 +18,25 @@ public final class SubHistory {
 
     private final KeyHistory whole;
     private final byte[] fate;
+    private final Set<Integer> pinned;
     private boolean unfinished;
 
-    private SubHistory(KeyHistory whole, byte[] fate) {
+    private SubHistory(KeyHistory whole, byte[] fate, Set<Integer> pinned) {
+        this.pinned = pinned;
         this.whole = whole;
         this.fate = fate;
     }
 
     public static SubHistory all(KeyHistory whole) {
+        return all(whole, Set.of());
+    }
+
+    static SubHistory all(KeyHistory whole, Set<Integer> pinned) {
         byte[] fate = new byte[whole.size];
         for (int op = 0; op < fate.length; op++) {
             fate[op] = whole.required(op) ? KEPT : WEAKENED;
         }
-        return new SubHistory(whole, fate);
+        return new SubHistory(whole, fate, pinned);
     }
 
     /** Time ended before it was as small as can be. */
@@ -49,12 +56,17 @@ public final class SubHistory {
         return fate[op] == KEPT;
     }
 
+    /** Whether the write must stay even if it was overwritten unseen. */
+    boolean pinned(int op) {
+        return !pinned.isEmpty() && pinned.contains(whole.source[op]);
+    }
+
     boolean present(int op) {
         return fate[op] != DROPPED;
     }
 
     public SubHistory copy() {
-        return new SubHistory(whole, fate.clone());
+        return new SubHistory(whole, fate.clone(), pinned);
     }
 
     /** Required no longer: an observation is dropped, a mutator weakened. */
@@ -82,17 +94,19 @@ public final class SubHistory {
         int[] effect = Arrays.stream(part.effect)
                 .map(value -> value == KEEP ? KEEP : number[value])
                 .toArray();
-        return all(new KeyHistory(
-                values,
-                number[part.initial],
-                part.guard,
-                guarded,
-                effect,
-                part.invoked,
-                part.completed,
-                part.source,
-                part.version,
-                part.events));
+        return all(
+                new KeyHistory(
+                        values,
+                        number[part.initial],
+                        part.guard,
+                        guarded,
+                        effect,
+                        part.invoked,
+                        part.completed,
+                        part.source,
+                        part.version,
+                        part.events),
+                pinned);
     }
 
     private static int renumber(int[] number, int[] met, int values) {

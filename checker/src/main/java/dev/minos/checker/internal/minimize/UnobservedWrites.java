@@ -79,7 +79,12 @@ final class UnobservedWrites {
     private void drop() {
         for (int event : h.events) {
             int op = ~event;
-            if (event < 0 && fates.kept(op) && blind(op) && isUnnoticed(op) && !isLastWitness(h.effect[op])) {
+            if (event < 0
+                    && fates.kept(op)
+                    && blind(op)
+                    && isUnnoticed(op)
+                    && !fates.pinned(op)
+                    && !isLastWitness(h.effect[op])) {
                 setters[h.effect[op]]--;
                 fates.drop(op);
             }

@@ -71,7 +71,11 @@ final class SetMonitor implements Monitor {
             found = wrong == null ? found : wrong;
         }
         for (int op = 0; op < subject.size() && found == null; op++) {
-            found = subject.reads(op) ? read(op) : isAdd(op) ? repeatedAdd(op) : null;
+            found = isAdd(op) ? repeatedAdd(op) : null;
+        }
+        // From here on, an element without a first add has no add at all.
+        for (int op = 0; op < subject.size() && found == null; op++) {
+            found = subject.reads(op) ? read(op) : null;
         }
         found = found == null ? chain() : found;
         return found == null ? order() : found;

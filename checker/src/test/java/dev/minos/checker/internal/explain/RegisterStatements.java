@@ -34,6 +34,7 @@ final class RegisterStatements {
             statement(
                     " because the value was not VAL, but the other operations leave no moment at which it was anything else",
                     c -> c.is(1, c.it.expected())
+                            && !wasRightlyRefused(c)
                             && c.definition.isLinearizable(c.example.operations().stream()
                                     .filter(o -> !o.equals(c.it))
                                     .map(o -> EvidenceProperties.isRelaxed(c.example, o)
@@ -58,16 +59,18 @@ final class RegisterStatements {
                             && c.shows(o -> isFirst(c, o, c.text(1)) && precedes(c.it, o, c, 2))),
             statement(
                     " although VAL had been written GAPbefore <?:it|that> began",
-                    c -> c.shows(o -> sets(o, c.text(1)) && precedes(o, c.it, c, 2))),
+                    c -> c.shows(o -> sets(o, c.text(1)) && precedes(o, c.it, c, 2) && hidesNoWrite(c, o, c.it))),
             statement(
                     " although it had been deleted GAPbefore it began",
-                    c -> c.shows(o -> sets(o, NOTHING) && precedes(o, c.it, c, 1))),
+                    c -> c.shows(o -> sets(o, NOTHING) && precedes(o, c.it, c, 1) && hidesNoWrite(c, o, c.it))),
             statement(
                     " although VAL had already been read GAPbefore it began",
-                    c -> c.shows(o -> saw(o, c.text(1)) && precedes(o, c.it, c, 2))),
+                    c -> c.shows(o -> saw(o, c.text(1)) && precedes(o, c.it, c, 2) && hidesNoWrite(c, o, c.it))),
             statement(
                     " although VAL had been seen by process NUM before <?:it|that> began",
-                    c -> saw(c.process(2), c.text(1)) && before(c.process(2), c.it)),
+                    c -> saw(c.process(2), c.text(1))
+                            && before(c.process(2), c.it)
+                            && hidesNoWrite(c, c.process(2), c.it)),
             statement(
                     "; VAL, written once only" + AMONG + ", had been seen by process NUM before that began",
                     c -> writes(c, c.text(1), 2) == 1
@@ -81,18 +84,26 @@ final class RegisterStatements {
                             .allMatch(value -> writes(c, value, 1) == 1 && !value.equals(initial(c)))),
             statement(
                     " after its response; VAL was written once only" + AMONG + ", so it was there all the time",
-                    c -> before(c.example.culprit(), c.it) && saw(c.it, c.text(1)) && writes(c, c.text(1), 2) == 1),
+                    c -> before(c.example.culprit(), c.it)
+                            && saw(c.it, c.text(1))
+                            && writes(c, c.text(1), 2) == 1
+                            && hidesNoWrite(c, Objects.requireNonNull(c.example.evidence()), c.it)),
             statement(
                     "OP and OP both succeeded in replacing VAL, which <?:was written only once|<only the initial state had>>"
                             + AMONG,
                     c -> Stream.of(c.op(1), c.op(2)).allMatch(o -> isOk(o, "cas") && saw(o, c.text(3)))
                             && !c.op(1).equals(c.op(2))
+                            && hidesNoWrite(c, c.op(1), c.op(2))
+                            && hidesNoWrite(c, c.op(2), c.op(1))
                             && initial(c).equals(c.text(3)) == c.has(4)
                             && writes(c, c.text(3), 5) == (c.has(4) ? 0 : 1)),
             statement(
-                    "OP and OP both succeeded; no write can have restored the expected value between them",
+                    "OP and OP both succeeded; <?:<no write can have restored>|the other operations leave no write to restore> the expected value between them",
                     c -> Stream.of(c.op(1), c.op(2)).allMatch(o -> isOk(o, "cas") && saw(o, show(c.it.expected())))
-                            && !c.op(1).equals(c.op(2))),
+                            && !c.op(1).equals(c.op(2))
+                            && hidesNoWrite(c, c.op(1), c.op(2))
+                            && hidesNoWrite(c, c.op(2), c.op(1))
+                            && (!c.has(3) || cannotBothSucceed(c, c.op(1), c.op(2)))),
             statement("; only <the .*?> can have set VAL", RegisterStatements::onlyTheseCanHaveSet),
             statement(" before it began", c -> before(c.it, c.example.culprit())),
             statement("; the register held <[^;]*>", RegisterStatements::held),
@@ -181,6 +192,35 @@ final class RegisterStatements {
     private static long writes(Claim c, String value, int among) {
         return (c.has(among) ? c.example.operations() : c.all)
                 .stream().filter(o -> sets(o, value)).count();
+    }
+
+    private static boolean mayRestore(Operation write, Operation since, Operation observer) {
+        return sets(write, seen(observer))
+                && !before(observer, since)
+                && !before(write, since)
+                && !before(observer, write);
+    }
+
+    /** The explanation omits no write of the observed value that can fall between the two operations. */
+    private static boolean hidesNoWrite(Claim c, Operation since, Operation observer) {
+        return c.omitted().stream().noneMatch(o -> mayRestore(o, since, observer));
+    }
+
+    /** An earlier operation shows another value, and no write of the expected one can have followed it in time. */
+    private static boolean wasRightlyRefused(Claim c) {
+        String expected = show(c.it.expected());
+        return c.all.stream()
+                .filter(o -> o.outcome() == Outcome.OK
+                        && !c.definition.ignores(o)
+                        && before(o, c.it)
+                        && !shownBy(o).equals(expected))
+                .anyMatch(
+                        o -> c.count(write -> sets(write, expected) && !before(write, o) && !before(c.it, write)) == 0);
+    }
+
+    private static boolean cannotBothSucceed(Claim c, Operation a, Operation b) {
+        return c.count(o -> mayRestore(o, a, b) || mayRestore(o, b, a)) == 0
+                || c.count(o -> sets(o, seen(a))) + (saw(a, initial(c)) ? 1 : 0) == 1;
     }
 
     private static boolean precedes(Operation a, Operation b, Claim c, int gap) {

@@ -20,7 +20,7 @@ final class SetStatements {
             statement("OP lacks VAL", c -> c.about(1, "read") && !holds(c.it, c.text(2)) && c.names(2)),
             statement(
                     ", which was never added",
-                    c -> !initial(c).contains(c.value) && c.count(o -> inserts(o, c.value)) == 0),
+                    c -> !initial(c).contains(c.value) && c.count(o -> adds(o, c.value)) == 0),
             statement(
                     ", <?:but it|which> is in the initial set", c -> initial(c).contains(c.value)),
             statement(
