@@ -44,6 +44,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private static final long STEPS = 200_000;
     /** The search explains a shorter counter history better than the bounds do. */
     private static final int LONG_COUNTER = 64;
+    /** Up to this size the search is quick, and its counterexample shows the source of every read. */
+    private static final int FEW_TRANSACTIONS = 16;
 
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
@@ -80,13 +82,15 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         Stopwatch clock = new Stopwatch(System::nanoTime);
         boolean compact = engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof AppendModel;
         Key key = new Key(part, operations(part, compact, budget), budget, clock);
-        KeyResult monitored = engine == Engine.SEARCH ? null : key.monitor(effort);
+        boolean few =
+                ConfiguredModel.of(model).base() instanceof MultiRegisterModel && key.whole.size() <= FEW_TRANSACTIONS;
+        KeyResult monitored = engine == Engine.SEARCH || (few && engine == Engine.AUTO) ? null : key.monitor(effort);
         if (monitored != null) {
             return engine == Engine.ALL ? key.compared(monitored) : monitored;
         }
-        KeyResult outOfBounds = engine == Engine.AUTO ? key.outOfBounds() : null;
-        if (outOfBounds != null) {
-            return outOfBounds;
+        KeyResult counted = engine == Engine.AUTO ? key.counter(effort) : null;
+        if (counted != null) {
+            return counted;
         }
         return (compact ? new Key(part, operations(part, false, budget), budget, clock) : key).search(effort);
     }
@@ -161,15 +165,30 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             return history.operation(partition.operation(part, low));
         }
 
-        /** A long counter history with a read that no choice of concurrent adds explains; otherwise null. */
+        /** Decides a long counter history by its bounds, then by the search; returns null for any other history. */
         @Nullable
-        KeyResult outOfBounds() {
+        KeyResult counter(Effort effort) {
             if (whole.size() <= LONG_COUNTER || !(ConfiguredModel.of(model).base() instanceof CounterModel)) {
                 return null;
             }
             KeyResult bounded = new InvariantCheck(history, partition, ConfiguredModel.of(model), new CounterBounds())
                     .decide(part, budget, Effort.ALL);
-            return bounded.decision() == Decision.VIOLATED ? bounded : null;
+            try {
+                return bounded.decision() == Decision.LINEARIZABLE ? search(effort) : bounded;
+            } catch (SearchBudget.Exceeded spent) {
+                String reason = spent.reason() + ", although the weaker model counter-bounds holds";
+                int[] none = {};
+                return result(
+                        ENGINE,
+                        Decision.UNKNOWN,
+                        new Finding(
+                                Answer.UNKNOWN,
+                                none,
+                                none,
+                                reason,
+                                spent.finding().limit()),
+                        null);
+            }
         }
 
         KeyResult search(Effort effort) {
@@ -254,7 +273,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                     took.explainNanos(),
                     finding.reason(),
                     witness(part, whole, finding.order()),
-                    counterexample);
+                    counterexample,
+                    finding.limit());
         }
     }
 

@@ -28,6 +28,7 @@ public final class ModelSearch<S> {
     private final SearchBudget budget;
     private final IndeterminateCounts usage;
     private final Configurations visited;
+    private final @Nullable CounterCeiling ceiling;
     /** Per operation its slot while it is open, -1 for optional ones; and per slot the operation open now. */
     private final int[] slot;
 
@@ -49,7 +50,8 @@ public final class ModelSearch<S> {
     private int[] taken = new int[64];
     private int[] next = new int[64];
 
-    private ModelSearch(Model<S> model, ModelHistory history, SearchBudget budget) {
+    private ModelSearch(Model<S> model, ModelHistory history, SearchBudget budget, @Nullable CounterCeiling ceiling) {
+        this.ceiling = ceiling;
         this.h = history;
         this.budget = budget;
         this.steps = new Steps<>(model, history, budget);
@@ -75,7 +77,8 @@ public final class ModelSearch<S> {
         if (configured.base() instanceof AppendModel) {
             return new AppendSearch(history, configured::ignores, budget).decide((String) model.initial());
         }
-        ModelSearch<S> search = new ModelSearch<>(model, history, budget);
+        ModelSearch<S> search =
+                new ModelSearch<>(model, history, budget, CounterCeiling.of(configured, model.initial(), history));
         int[] order = search.search();
         return order == null ? Finding.no(Phrases.NO_ORDER, search.blame()) : Finding.yes(order);
     }
@@ -238,6 +241,9 @@ public final class ModelSearch<S> {
         int state = (int) record[0];
         int used = (int) record[1];
         moveTo(moment);
+        if (ceiling != null && ceiling.isExceeded((Long) steps.state(state), moment, open, this::has)) {
+            return new int[0];
+        }
         long[] required = new long[open.length];
         int count = 0;
         for (int op : open) {

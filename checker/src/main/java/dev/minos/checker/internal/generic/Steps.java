@@ -38,6 +38,10 @@ final class Steps<S> {
         return number(model.initial());
     }
 
+    S state(int number) {
+        return states.get(number);
+    }
+
     /** True if {@code op} changes no state. */
     boolean observes(int op) {
         return observes[op];

@@ -50,15 +50,25 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
 
     @Override
     public @Nullable Map<Object, @Nullable Object> step(Map<Object, @Nullable Object> state, Operation operation) {
-        List<Step> asked = asked(operation);
-        boolean isAnswered = operation.outcome() == Outcome.OK;
-        List<Step> answered = isAnswered ? answered(asked, operation) : asked;
         Map<Object, @Nullable Object> registers = new HashMap<>(state);
-        for (Step step : answered) {
+        return apply(registers, operation) ? registers : null;
+    }
+
+    /** The writes of the operation, and its reads that say what a register held. */
+    public List<Step> tellingSteps(Operation operation) {
+        boolean isAnswered = operation.outcome() == Outcome.OK;
+        List<Step> steps = new ArrayList<>(isAnswered ? answered(asked(operation), operation) : asked(operation));
+        steps.removeIf(step -> step.reads() && !(isAnswered && tells(step)));
+        return steps;
+    }
+
+    /** Changes the registers in place, and returns whether the operation's result is right. */
+    public boolean apply(Map<Object, @Nullable Object> registers, Operation operation) {
+        for (Step step : tellingSteps(operation)) {
             if (step.reads()) {
                 Object held = registers.getOrDefault(step.register(), initial.of(step.register()));
-                if (isAnswered && tells(step) && !Objects.equals(held, step.value())) {
-                    return null;
+                if (!Objects.equals(held, step.value())) {
+                    return false;
                 }
             } else if (Objects.equals(step.value(), initial.of(step.register()))) {
                 registers.remove(step.register());
@@ -66,7 +76,7 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
                 registers.put(step.register(), step.value());
             }
         }
-        return registers;
+        return true;
     }
 
     /** A read or write is a transaction too, as in YugabyteDB's tests. Only its response has the steps of a read. */
@@ -111,7 +121,8 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
         return named.isEmpty() && initial.common() == null ? "empty" : text.toString();
     }
 
-    private record Step(
+    /** One read or write of a transaction. */
+    public record Step(
             boolean reads, Object register, @Nullable Object value) {
         /** Whether this is the answer to what was asked: the same but for the value read. */
         boolean answers(Step asked) {

@@ -14,6 +14,7 @@ import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.checker.internal.model.GrowingSet;
+import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.SetModel;
@@ -70,6 +71,8 @@ public final class Monitors {
             factory = MutexMonitor::new;
         } else if (base instanceof CounterModel) {
             factory = CounterMonitor::new;
+        } else if (base instanceof MultiRegisterModel) {
+            factory = MultiRegisterMonitor::new;
         } else {
             return null;
         }
@@ -159,10 +162,10 @@ public final class Monitors {
     private <S> boolean isLinearizable(Model<S> model, Monitor.Part part) {
         SearchBudget budget = subject.budget().atLeast(RECHECK_NANOS, RECHECK_STEPS);
         ModelHistory history = ModelHistory.of(model, part.operations());
+        S start = monitor instanceof MultiRegisterMonitor ? model.initial() : model.state(part.initial());
         try {
             return history.size() <= ModelProof.LIMIT
-                    && new ModelProof<>(new ResumedModel<>(model, model.state(part.initial())), history, budget)
-                            .linearizable();
+                    && new ModelProof<>(new ResumedModel<>(model, start), history, budget).linearizable();
         } catch (SearchBudget.Exceeded spent) {
             return false;
         }

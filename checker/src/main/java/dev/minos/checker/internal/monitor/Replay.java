@@ -5,6 +5,7 @@ import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.Drains;
+import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.model.SetModel;
@@ -61,6 +62,10 @@ final class Replay {
         }
         if (model.base() instanceof QueueModel) {
             return new Queue((Collection<?>) initial)::apply;
+        }
+        if (model.base() instanceof MultiRegisterModel multi) {
+            Map<Object, @Nullable Object> registers = new HashMap<>();
+            return operation -> multi.apply(registers, operation);
         }
         List<S> state = new ArrayList<>(List.of(model.state(initial)));
         return operation -> {

@@ -112,13 +112,16 @@ record Definition(Model<Object> model, List<Operation> operations) {
     }
 
     static Operation with(Operation o, Outcome outcome, @Nullable Object result) {
+        return with(o, o.argument(), outcome, result);
+    }
 
+    static Operation with(Operation o, @Nullable Object argument, Outcome outcome, @Nullable Object result) {
         return new Operation(
                 o.index(),
                 o.process(),
                 o.f(),
                 o.key(),
-                o.argument(),
+                argument,
                 o.expected(),
                 result,
                 outcome,

@@ -63,7 +63,9 @@ final class EvidenceProperties {
                         && (!c.has(2) || c.is(2, o.argument()))
                         && (!c.has(4) || c.is(4, o.result()));
             }),
-            statement("no order of these operations explains the result of OP", c -> c.about(1, "read|dequeue|drain")));
+            statement(
+                    "no order of these operations explains the result of OP",
+                    c -> c.about(1, "read|dequeue|drain|txn")));
 
     private static final List<Statement> ROLES = List.of(
             statement("does not fit", c -> c.it.equals(c.example.culprit()) && c.it.outcome() == Outcome.OK),
@@ -86,7 +88,7 @@ final class EvidenceProperties {
             "queue", Language.searched("queue", QueueStatements.CLAUSES),
             "mutex", Language.searched("mutex", CountStatements.MUTEX),
             "counter", Language.searched("counter", CountStatements.COUNTER),
-            "multi-register", Language.searched("multi-register", List.of()),
+            "multi-register", Language.searched("multi-register", TransactionStatements.CLAUSES),
             "counter-bounds", new Language("counter", CountStatements.BOUNDS, CountStatements.BOUNDS_ROLES),
             "set-final", new Language("set", SetStatements.FINAL_CLAUSES, SetStatements.FINAL_ROLES)));
 
@@ -97,21 +99,52 @@ final class EvidenceProperties {
     void everyStatementIsTrue(@ForAll long seed) {
         trials++;
         Random random = new Random(seed);
-        MODELS.forEach((name, language) -> {
-            NearMisses generator = new NearMisses(language.object(), random);
-            Model<?> model = generator.model(name);
-            History history = recorded(generator.history(2 + random.nextInt(random.nextInt(5) == 0 ? 14 : 9)), random);
-            CheckOptions options = CheckOptions.defaults()
-                    .withModel(model)
-                    .withThreads(1)
-                    .withEngine(random.nextInt(5) == 0 ? Engine.SEARCH : Engine.AUTO);
-            if (Linearizability.check(history, options) instanceof Verdict.Violated violated) {
-                verify(
-                        Definition.of(model, history),
-                        violated.counterexample(),
-                        violated.keys().get(0).engine());
-            }
-        });
+        MODELS.forEach((name, language) -> check(
+                name,
+                new NearMisses(language.object(), random),
+                2 + random.nextInt(random.nextInt(5) == 0 ? 14 : 9),
+                random));
+    }
+
+    /** A proof omits writes, so a sentence about a repeated value can be true of the proof and false of the history. */
+    @Property(tries = 100, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    void everyStatementIsTrueWhenValuesRepeat(@ForAll long seed) {
+        Random random = new Random(seed);
+        MODELS.forEach((name, language) -> check(name, new NearMisses(language.object(), random, 1, 3), 10, random));
+        for (int size = 6; size < 22; size++) {
+            check("kv", new NearMisses("mostly-cas", random, 1, 3 + random.nextInt(4)), size, random);
+        }
+        check("multi-register", new NearMisses("multi-register", random, 2, 50), 8, random);
+    }
+
+    private static void check(String name, NearMisses generator, int size, Random random) {
+        Model<?> model = generator.model(name);
+        History history = recorded(generator.history(size), random);
+        // The engine auto leaves a short multi-register history to the search.
+        Engine usual = name.equals("multi-register") ? Engine.ALL : Engine.AUTO;
+        CheckOptions options = CheckOptions.defaults()
+                .withModel(model)
+                .withThreads(1)
+                .withEngine(random.nextInt(5) == 0 ? Engine.SEARCH : usual);
+        Verdict verdict = Linearizability.check(history, options);
+        verdict.keys().forEach(key -> assertFalse(key.reason().contains("checker is wrong"), key.reason()));
+        if (verdict instanceof Verdict.Violated violated) {
+            verify(
+                    Definition.of(model, history),
+                    violated.counterexample(),
+                    violated.keys().get(0).engine());
+        }
+    }
+
+    @Example
+    void aRefusalBetweenTheTwoWinnersOfALostUpdateIsNotBlamed() {
+        HistoryBuilder clients = History.builder().invoke(1, "write", null, 1L).ok(1);
+        clients.invokeCas(2, null, 1L, 2L).ok(2).invokeCas(3, null, 1L, 3L).refuse(3);
+        History history = clients.invokeCas(4, null, 1L, 4L).ok(4).build();
+        Counterexample found =
+                ((Verdict.Violated) Linearizability.check(history, CheckOptions.defaults())).counterexample();
+        verify(Definition.of(Models.named("kv"), history), found, "zones");
+        assertEquals(Counterexample.Kind.DOUBLE_SWAP, found.kind());
     }
 
     @Example
@@ -220,7 +253,7 @@ final class EvidenceProperties {
                         o -> !claim.shows(shown -> shown.index() == o.index() && !isRelaxed(example, shown)));
         assertNotNull(start, "the earlier operations do not lead to the start");
         // A read that cannot be split is shown without the appends, and its sentence is about all of them.
-        boolean projected = engine.equals("monitor") && !example.sentence().contains("no sequence of writes");
+        boolean projected = engine.startsWith("monitor") && !example.sentence().contains("no sequence of writes");
         List<Operation> alone = example.operations().stream()
                 .map(o -> isRelaxed(example, o) && !Claim.isOk(o, "drain")
                         ? Definition.indeterminate(o)
@@ -231,6 +264,9 @@ final class EvidenceProperties {
 
     /** Without the elements whose only source is not shown: they would make any response look wrong. */
     private static Operation projected(Operation o, Claim claim) {
+        if (o.f().equals("txn")) {
+            return TransactionStatements.projected(o, claim);
+        }
         List<Operation> sources = claim.all.stream()
                 .filter(source ->
                         Claim.may(source, "add|enqueue|append|write") && !Boolean.FALSE.equals(source.result()))

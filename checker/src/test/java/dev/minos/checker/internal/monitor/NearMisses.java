@@ -23,6 +23,7 @@ public final class NearMisses {
     private final boolean repeats;
 
     private final int alphabet;
+    private final int range;
 
     private final List<@Nullable Object> elements = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
@@ -32,9 +33,15 @@ public final class NearMisses {
     private int values;
 
     public NearMisses(String name, Random random) {
+        this(name, random, name.startsWith("kv") ? 2 : 4, 5);
+    }
+
+    /** In one of {@code repeatsOneIn} histories, the values are drawn from {@code range} different ones. */
+    public NearMisses(String name, Random random, int repeatsOneIn, int range) {
+        this.range = range;
         this.name = name;
         this.random = random;
-        this.repeats = random.nextInt(name.startsWith("kv") ? 2 : 4) == 0;
+        this.repeats = random.nextInt(repeatsOneIn) == 0;
         this.alphabet = 2 + random.nextInt(6);
     }
 
@@ -57,8 +64,8 @@ public final class NearMisses {
         return Models.beginningWith(
                 switch (name) {
                     case "kv-append" -> text;
-                    case "counter" -> (Object) count;
-                    case "kv", "multi-register" -> {
+                    case "counter", "one-way-counter" -> (Object) count;
+                    case "kv", "mostly-cas", "multi-register" -> {
                         registers[0] = 1L;
                         registers[1] = 1L;
                         yield 1L;
@@ -76,7 +83,7 @@ public final class NearMisses {
     }
 
     private @Nullable Object element() {
-        long value = repeats ? random.nextInt(5) : ++values;
+        long value = repeats ? random.nextInt(range) : ++values;
         return value == 0 ? null : (Object) value;
     }
 
@@ -104,6 +111,7 @@ public final class NearMisses {
         return switch (name) {
             case "kv-append" -> text(dice);
             case "kv" -> register(dice);
+            case "mostly-cas" -> register(7 + dice / 2);
             case "multi-register" -> transaction();
             case "set" -> set(dice);
             case "queue" -> queue(dice);
@@ -113,6 +121,9 @@ public final class NearMisses {
                         : new Call(count++ % 2 == 0 ? "acquire" : "release", null, null);
             default -> {
                 long amount = dice < 10 || dice == 19 ? 0 : repeats && dice == 18 ? 1 : -2;
+                if (name.equals("one-way-counter") && amount != 0) {
+                    amount = (repeats ? -1L : 1L) * (1 + random.nextInt(alphabet));
+                }
                 count += amount;
                 yield dice < 10
                         ? new Call("read", null, dice == 0 ? null : (Object) count)
@@ -138,17 +149,18 @@ public final class NearMisses {
     }
 
     private @Nullable Object earlier() {
-        long value = random.nextInt(repeats ? 5 : values + 2);
+        long value = random.nextInt(repeats ? range : values + 2);
         return value == 0 ? null : (Object) value;
     }
 
     private Call transaction() {
         List<Object> steps = new ArrayList<>();
-        for (int size = 1 + random.nextInt(2); steps.size() < size; ) {
+        for (int size = 1 + random.nextInt(3); steps.size() < size; ) {
             int register = random.nextInt(2);
             boolean writes = random.nextBoolean();
             registers[register] = writes ? element() : registers[register];
-            steps.add(Arrays.asList(writes ? "w" : "r", register, registers[register]));
+            Object value = !writes && random.nextInt(12) == 0 ? earlier() : registers[register];
+            steps.add(Arrays.asList(writes ? "w" : "r", register, value));
         }
         return new Call("txn", steps, steps);
     }

@@ -122,7 +122,8 @@ final class Oracle {
             }
         } else {
             assertTrue(
-                    List.of("kv-append", "queue", "counter").contains(model.name()), () -> "undecided: " + what.get());
+                    List.of("kv-append", "queue", "counter", "multi-register").contains(model.name()),
+                    () -> "undecided: " + what.get());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.minos.checker.txn.internal.search;
 
+import dev.minos.checker.internal.budget.SearchBudget;
+
 /** The steps and the time that one search may spend. One thread. */
 public final class Effort {
     private static final int STEPS_PER_LOOK = 1 << 16;
@@ -15,6 +17,7 @@ public final class Effort {
 
     private final long steps;
     private final long deadlineNanos;
+    private SearchBudget shared = SearchBudget.unlimited();
     private long spent;
     private long nextLook;
 
@@ -24,10 +27,17 @@ public final class Effort {
         this.deadlineNanos = deadlineNanos;
     }
 
+    /** An effort that ends only with the time of the budget, by {@link SearchBudget.Exceeded}. */
+    public Effort(SearchBudget shared) {
+        this(Long.MAX_VALUE, System.nanoTime() + Long.MAX_VALUE / 2);
+        this.shared = shared;
+    }
+
     void spend(int more) {
         spent += more;
         if (spent >= nextLook) {
             nextLook = spent + STEPS_PER_LOOK;
+            shared.look();
             if (spent > steps || System.nanoTime() - deadlineNanos >= 0) {
                 throw new Exhausted();
             }

@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,14 @@ public final class VersionSearch {
             throw new IllegalStateException("the version order that was found does not pass its own check");
         }
         return List.of();
+    }
+
+    /** After an empty {@link #refutation} of a serializable level, returns the committed transactions in a serial order. */
+    public int[] serialOrder() {
+        return IntStream.range(0, view.nodes())
+                .map(order::nodeAt)
+                .filter(node -> !view.isHelper(node) && seen.isCommitted(node))
+                .toArray();
     }
 
     /** Drops all guesses and keeps the order that they led to. Restarts get rarer without bound, so the search ends. */
