@@ -3,6 +3,7 @@ package dev.minos.history;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.format.EdnHistoryReader;
+import dev.minos.history.internal.format.FieldMapping;
 import dev.minos.history.internal.format.FormatDetection;
 import dev.minos.history.internal.format.JepsenLineReader;
 import dev.minos.history.internal.format.JsonHistoryReader;
@@ -13,6 +14,7 @@ import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.BadInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.util.List;
 
 /** A file format of histories; docs/reference/history-format.md describes them. */
 public enum Format {
@@ -67,21 +69,36 @@ public enum Format {
      */
     HistoryDraft read(BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
             throws IOException {
+        return read(in, file, reading, blocks, new FieldMapping(List.of(), null));
+    }
+
+    HistoryDraft read(
+            BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks, FieldMapping mapping)
+            throws IOException {
+        if (!mapping.isIdentity() && (this == JEPSEN_TXT || this == JEPSEN_LOG || this == PLUME)) {
+            throw new IllegalArgumentException("--field does not apply to " + label + ", whose fields have no names");
+        }
         try {
             HistoryDraft draft = switch (this) {
                 case JSONL -> new JsonlReader(in, file, reading, blocks).read();
                 case PORCUPINE_KV ->
-                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.PORCUPINE, blocks).read();
-                case JEPSEN_EDN -> new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.JEPSEN, blocks).read();
+                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.PORCUPINE, blocks, mapping).read();
+                case JEPSEN_EDN ->
+                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.JEPSEN, blocks, mapping).read();
                 case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, reading, this, blocks).read();
-                case JSON -> new JsonHistoryReader(in, reading, blocks).read();
-                case CSV -> RowHistory.of(CsvTable.read(in), RowHistory.Cells.CSV, reading);
+                case JSON -> new JsonHistoryReader(in, reading, blocks, mapping).read();
+                case CSV ->
+                    RowHistory.of(
+                            CsvTable.read(in, mapping.isIdentity() ? null : mapping::apply),
+                            RowHistory.Cells.CSV,
+                            reading);
                 case PLUME -> new PlumeReader(in, blocks).read();
             };
             if (this == PORCUPINE_KV || this == JEPSEN_EDN || this == JEPSEN_TXT || this == JEPSEN_LOG) {
                 draft.values.markAsEdn();
                 draft.keys.markAsEdn();
             }
+            mapping.finish(draft);
             return draft;
         } catch (BadInput e) {
             throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));

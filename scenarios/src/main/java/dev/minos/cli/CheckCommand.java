@@ -23,6 +23,7 @@ import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.format.FieldRule;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.yaml.YamlMap;
@@ -164,6 +165,14 @@ public final class CheckCommand implements Callable<Integer> {
     private String format = "auto";
 
     @Option(
+            names = "--field",
+            paramLabel = "MEANING=FIELD",
+            split = ",",
+            description = "Meaning of a field of the file, such as key=input.name, info=gave_up, absent=found:false,"
+                    + " read=op:0 or order=time (docs/reference/history-format.md).")
+    private List<String> fields = new ArrayList<>();
+
+    @Option(
             names = "--failed-cas",
             paramLabel = "observe|ignore",
             description = "Treat every failed CAS as an observation (observe) or none (ignore)."
@@ -234,6 +243,7 @@ public final class CheckCommand implements Callable<Integer> {
         singleKey = arguments.flag("--single-key");
         mode = arguments.value("--mode");
         format = arguments.value("--format", format);
+        fields = arguments.values("--field");
         failedCas = arguments.value("--failed-cas");
         timeout = arguments.value("--timeout", timeout);
         exhaustive = arguments.flag("--exhaustive");
@@ -317,6 +327,9 @@ public final class CheckCommand implements Callable<Integer> {
             }
             reading = independent ? reading.independent() : singleKey ? reading.singleKey() : reading;
             requireKnownModel();
+            for (String field : fields) {
+                FieldRule.parse(field);
+            }
             CheckOptions options = CheckOptions.defaults()
                     .withEngine(Engine.named(engine))
                     .withFailedCas(failedCas())
@@ -324,6 +337,7 @@ public final class CheckCommand implements Callable<Integer> {
                     .withGracePeriod(exhaustive || measure ? null : GRACE_PERIOD);
             return new HistoryJudge(
                     reading,
+                    fields,
                     new ModelChoice(model, initial == null ? null : InitialOption.parse(initial), nilRead()),
                     new TransactionChoice(
                             consistency.stream().map(IsolationLevel::named).toList(),

@@ -39,6 +39,11 @@ public final class Columns {
     public final IntColumn endedLineShift;
     public boolean hasLines;
 
+    /** What the reader did not use; a selection of rows does not keep these two. */
+    public boolean hasIgnoredFields;
+
+    public long firstLineOutOfOrder;
+
     /** False if the order of the events means something only within each process. */
     public boolean hasRealTime = true;
 

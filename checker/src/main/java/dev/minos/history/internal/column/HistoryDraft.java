@@ -36,6 +36,7 @@ public final class HistoryDraft {
     private final Processes processes = new Processes();
 
     private long line;
+    private final double[] latestTimes = new double[2];
     private long nextNanos = -1;
     private long nextVersion = -1;
     private @Nullable String nextMode;
@@ -49,6 +50,16 @@ public final class HistoryDraft {
     public void line(long number) {
         line = number;
         columns.hasLines = true;
+    }
+
+    /** Takes the time, in any unit, of an invocation (kind 0) or a completion (kind 1); a negative one is unknown. */
+    public void clock(int kind, double time) {
+        if (time < latestTimes[1 - kind] && time >= 0 && columns.firstLineOutOfOrder == 0) {
+            columns.firstLineOutOfOrder = line;
+        }
+        if (time > latestTimes[kind]) {
+            latestTimes[kind] = time;
+        }
     }
 
     public HistoryDraft at(long nanos) {

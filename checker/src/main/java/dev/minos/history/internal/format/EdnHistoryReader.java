@@ -11,6 +11,7 @@ import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class EdnHistoryReader {
     private final EdnReader edn;
     private final JepsenEvents events;
     private final Dialect dialect;
+    private final FieldMapping mapping;
 
     /** Whose maps they are. */
     public enum Dialect {
@@ -33,7 +35,9 @@ public final class EdnHistoryReader {
         PORCUPINE
     }
 
-    public EdnHistoryReader(InputStream in, ReadOptions reading, Dialect dialect, BlockOptions options) {
+    public EdnHistoryReader(
+            InputStream in, ReadOptions reading, Dialect dialect, BlockOptions options, FieldMapping mapping) {
+        this.mapping = mapping;
         this.dialect = dialect;
         input = new ScannedInput<>(in, '}', options, EdnEventScanner::new);
         text = new RecordReader(input);
@@ -42,7 +46,8 @@ public final class EdnHistoryReader {
                 reading,
                 dialect == Dialect.PORCUPINE
                         ? JepsenEvents.KeyField.ALWAYS_THE_KEY
-                        : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN);
+                        : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN,
+                mapping);
     }
 
     public HistoryDraft read() throws IOException {
@@ -104,13 +109,18 @@ public final class EdnHistoryReader {
         if (map.containsKey(VALID) && !map.containsKey(TYPE)) {
             throw new BadInput(line, "this is Jepsen's results.edn, not a history; check the history.edn beside it");
         }
-        JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             if (entry.getKey() instanceof EdnText field && field.text().startsWith(":")) {
-                raw.put(field.text().substring(1), entry.getValue());
+                fields.put(field.text().substring(1), entry.getValue());
             }
         }
-        add(raw);
+        Map<String, @Nullable Object> mapped = mapping.apply(fields);
+        if (mapped != null) {
+            JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
+            mapped.forEach(raw::put);
+            add(raw);
+        }
     }
 
     private void add(JepsenEvents.Raw raw) {

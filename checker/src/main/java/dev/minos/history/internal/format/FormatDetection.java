@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -134,11 +135,13 @@ public final class FormatDetection {
     /** Why the file cannot be read, when {@link #format} is null. */
     public String problem() {
         if (isPorcupineOperation()) {
-            return first.get("Input") instanceof Map<?, ?> input && input.containsKey("Type")
+            return first.get("Input") instanceof Map<?, ?> input
+                            && input.containsKey("Type")
+                            && !input.containsKey("Key")
                     ? "this is operations.json of etcd's robustness tests: one client's transactions, revisions and"
                             + " leases, for which Minos has no model; check the whole report with etcd's own validator"
                     : "these are Porcupine operations, whose Input and Output only their Go model understands;"
-                            + " write them as rows of process, f, key, value, start and end";
+                            + " say what their fields mean with --field";
         }
         if (sample.startsWith("JEPSEN")) {
             return "this is Jepsen's binary test.jepsen; check the history.edn that Jepsen writes beside it";
@@ -154,6 +157,11 @@ public final class FormatDetection {
             return unknown + " (it is binary, or UTF-16 without a byte order mark)";
         }
         return Lookalikes.orElse(sample.lines().findFirst().orElse(""), unknown);
+    }
+
+    /** The format in which {@code --field} reads the file. */
+    public Format closestFormat() {
+        return Objects.requireNonNullElse(format(), isPorcupineOperation() ? Format.JSON : Format.CSV);
     }
 
     private boolean isPorcupineOperation() {

@@ -9,10 +9,20 @@ import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** What the readers and writers know about the functions of a register. */
 public final class Functions {
+    /** The functions of the built-in models. */
+    static final Set<String> KNOWN = Set.of(
+            "read write delete cas append add inc dec enqueue dequeue drain acquire release generate txn transfer"
+                    .split(" ", -1));
+
     private Functions() {}
+
+    static boolean isKnown(String name) {
+        return KNOWN.contains(standard(name));
+    }
 
     /** The name by which the built-in models know a function. */
     static String standard(String name) {

@@ -51,6 +51,8 @@ final class JepsenEvents {
     /** The operations whose invocation was {@code [key value]}. */
     private final BitSet keyInValue = new BitSet();
 
+    private final FieldMapping mapping;
+    private final @Nullable TimeOrder byTime;
     private int indexed;
 
     /** Not null if the first event of a client is an abbreviated transaction. */
@@ -93,6 +95,7 @@ final class JepsenEvents {
 
         boolean actualKnown;
         boolean isFinal;
+        boolean hasIgnoredFields;
         /** Whether a cas that failed without an error observed that the value differed. */
         boolean failedCasObserves;
 
@@ -129,7 +132,7 @@ final class JepsenEvents {
                     actual = content;
                     actualKnown = true;
                 }
-                default -> {}
+                default -> hasIgnoredFields |= !field.equals("exception");
             }
         }
 
@@ -141,13 +144,18 @@ final class JepsenEvents {
         }
     }
 
-    JepsenEvents(ReadOptions reading, KeyField keyField) {
+    JepsenEvents(ReadOptions reading, KeyField keyField, FieldMapping mapping) {
+        this.mapping = mapping;
+        byTime = mapping.has("order") ? new TimeOrder() : null;
         keys = reading.keys();
         timeUnit = reading.timeUnit();
         keyFields = keyField == KeyField.MAYBE_THE_TESTS_OWN ? new KeyFields(to) : null;
     }
 
     HistoryDraft build() {
+        if (byTime != null) {
+            byTime.replay(this::addInFull, to.columns);
+        }
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
@@ -184,6 +192,11 @@ final class JepsenEvents {
         return parsed.nanos();
     }
 
+    /** The time of an event in its own unit; -1 if it has none. */
+    static double clock(@Nullable Object time) {
+        return time instanceof Number number ? number.doubleValue() : (double) nanos(time, null, "a number as :time");
+    }
+
     static boolean isType(String name) {
         return name.equals("invoke") || name.equals("ok") || name.equals("fail") || name.equals("info");
     }
@@ -191,6 +204,10 @@ final class JepsenEvents {
     void add(Raw raw) {
         if (!isType(name(raw.type)) && isType(name(raw.type).toLowerCase(Locale.ROOT))) {
             raw.type = name(raw.type).toLowerCase(Locale.ROOT);
+        }
+        if (byTime != null) {
+            byTime.add(raw);
+            return;
         }
         if (abbreviated == null
                 && to.size() == 0
@@ -233,6 +250,8 @@ final class JepsenEvents {
         if (type.equals("invoke")) {
             invoke(process.intValue(), f, raw);
         }
+        to.columns.hasIgnoredFields |= raw.hasIgnoredFields;
+        to.clock(type.equals("invoke") ? 0 : 1, abbreviated == null ? clock(raw.time) : -1);
         if (raw.isFinal) {
             to.markFinal(process.intValue());
         }
@@ -289,7 +308,7 @@ final class JepsenEvents {
         if (type.equals("ok")) {
             to.ok(process, value);
             writeResults.add(open, value, raw.line);
-        } else if (type.equals("info") && abbreviated != null) {
+        } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
             to.unknown(process, error);
         } else if (type.equals("info")) {
             to.info(process, error);

@@ -13,6 +13,7 @@ import dev.minos.history.internal.text.Lookalikes;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,7 +53,7 @@ public final class JepsenLineReader {
     /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
     public JepsenLineReader(InputStream in, ReadOptions reading, Format format, BlockOptions options) {
         this.format = format;
-        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY);
+        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY, new FieldMapping(List.of(), null));
         lines = new LineSource<>(in, options, () -> new JepsenLineScanner(format));
     }
 

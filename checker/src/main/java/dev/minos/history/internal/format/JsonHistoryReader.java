@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +39,20 @@ public final class JsonHistoryReader {
     private final ReadOptions reading;
     private final JepsenEvents events;
     private final Table table = new Table('.');
-    private final Map<List<String>, Header> headers = new HashMap<>();
+    private final FieldMapping mapping;
     private boolean started;
     private boolean ofRows;
     /** The line ends that the parser did not see. */
     private long linesScanned;
 
-    public JsonHistoryReader(InputStream in, ReadOptions reading, BlockOptions options) throws IOException {
+    public JsonHistoryReader(InputStream in, ReadOptions reading, BlockOptions options, FieldMapping mapping)
+            throws IOException {
+        this.mapping = mapping;
         this.reading = reading;
         input = new ScannedInput<>(in, '}', options, JsonElementScanner::new);
         text = new RecordReader(input);
         parser = Json.lenientParser(text);
-        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY);
+        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY, mapping);
     }
 
     /** Whether an object is a whole operation: it has a start time, and is neither an invocation nor a nemesis event. */
@@ -103,6 +104,7 @@ public final class JsonHistoryReader {
         for (var scanned = input.take(); scanned != null; scanned = input.take()) {
             linesScanned += scanned.lineEnds();
             JepsenEvents.Raw raw = new JepsenEvents.Raw(parsedLines + linesScanned);
+            raw.hasIgnoredFields = scanned.fields().kind(JsonLine.IGNORED) != JsonLine.ABSENT;
             try {
                 for (int field = 0; field < JsonLine.NAMES.size(); field++) {
                     if (scanned.fields().kind(field) != JsonLine.ABSENT) {
@@ -140,8 +142,9 @@ public final class JsonHistoryReader {
                     fields.put(name, values.value());
                 }
             }
-            if (!wraps) {
-                add(line, fields);
+            Map<String, @Nullable Object> mapped = wraps ? null : mapping.apply(fields);
+            if (mapped != null) {
+                add(line, mapped);
             }
         } catch (IllegalArgumentException e) {
             throw new BadInput(line, String.valueOf(e.getMessage()));
@@ -186,7 +189,7 @@ public final class JsonHistoryReader {
     }
 
     private void addRow(long line, Map<String, @Nullable Object> fields) {
-        Header header = headers.computeIfAbsent(List.copyOf(fields.keySet()), Header::new);
+        Header header = mapping.header(fields);
         List<@Nullable Object> cells = new ArrayList<>(fields.values());
         for (Column time : List.of(Column.START, Column.END)) {
             // A printed BigDecimal has an exponent that would pass for a spreadsheet's rounding.

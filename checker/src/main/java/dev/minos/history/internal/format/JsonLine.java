@@ -46,7 +46,7 @@ final class JsonLine {
 
     static final int SECOND = 15;
     /** Takes the value of any field that has no meaning here. */
-    private static final int IGNORED = 16;
+    static final int IGNORED = 16;
 
     private static final int FIELDS = 17;
 
@@ -315,6 +315,7 @@ final class JsonLine {
                 int field = seeks ? FINAL : name.startsWith(JepsenEvents.FENCE) ? TOKEN : NAMES.indexOf(name);
                 if (field < 0
                         || (field == ERROR && parser.currentToken() == JsonToken.VALUE_NULL && kinds[ERROR] > NULL)) {
+                    kinds[IGNORED] = NULL;
                     parser.skipChildren();
                 } else {
                     put(field, values.value());

@@ -99,6 +99,12 @@ public final class JsonlReader {
             } else {
                 complete(process(), f, type);
             }
+            columns.hasIgnoredFields |= line.kind(JsonLine.IGNORED) != JsonLine.ABSENT;
+            to.clock(
+                    type == invoke ? 0 : 1,
+                    line.kind(JsonLine.TIME) == JsonLine.LONG
+                            ? (double) line.number(JsonLine.TIME)
+                            : JepsenEvents.clock(line.object(JsonLine.TIME)));
         } else if (line.object(JsonLine.PROCESS) instanceof String name) {
             event(name, type, f);
         } else {

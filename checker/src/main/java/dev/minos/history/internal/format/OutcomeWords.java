@@ -57,7 +57,7 @@ final class OutcomeWords {
                 throw new BadInput(
                         row.line(),
                         "the column \"" + BadInput.brief(name) + "\" seems to hold outcomes ('" + row.word(name)
-                                + "'); rename it to \"outcome\", or add a separate column \"outcome\"");
+                                + "')");
             }
         });
     }

@@ -13,6 +13,7 @@ import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowHistory {
     /** The value of these is what they returned; that of all others is their argument. */
-    private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
+    static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
 
     /** These take no boolean, so one as their value says whether they were done. */
     private static final Set<String> ATTEMPTS = Set.of("acquire", "release");
@@ -48,6 +49,8 @@ public final class RowHistory {
     private final ProcessNumbers processes;
     private final boolean rowPerLine;
     private final boolean keyed;
+    /** Whether no update has an output but the empty text, which a Go struct has where there is no result. */
+    private final boolean updatesReturnNothing;
     /** Whether it is a CSV table of appended texts, and whether one of them starts with a bracket. */
     private final boolean hasAppends;
 
@@ -55,6 +58,7 @@ public final class RowHistory {
     private final int[] laneOfRow;
     private final Deque<Integer> freeLanes = new ArrayDeque<>();
     private int lanes;
+    private int skipped;
 
     private RowHistory(Table table, Cells cells, ReadOptions reading) {
         this.cells = cells;
@@ -68,6 +72,8 @@ public final class RowHistory {
                 .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
         keyed = keys != ReadOptions.Keys.SINGLE && rows.stream().anyMatch(row -> cell(row, Column.KEY) != null);
         laneOfRow = new int[rows.size()];
+        updatesReturnNothing =
+                rows.stream().allMatch(row -> row.text(Column.RESULT) == null || QUERIES.contains(f(row)));
     }
 
     private static boolean addsBracket(Row row) {
@@ -94,6 +100,9 @@ public final class RowHistory {
         if (unstated > 0) {
             to.note("rows with an error and no outcome are indeterminate: " + unstated + " of " + rows.size());
         }
+        if (skipped > 0) {
+            to.note("operations of the process nemesis are skipped: " + skipped + " of " + rows.size());
+        }
         String numbering = processes.note();
         if (numbering != null) {
             to.note(numbering);
@@ -104,6 +113,7 @@ public final class RowHistory {
     private void add(int event) {
         Row row = rows.get(event / 2);
         if (row.word(Column.PROCESS).equals("nemesis")) {
+            skipped += event % 2 == 0 && Functions.isKnown(row.word(Column.F)) ? 1 : 0;
             return;
         }
         try {
@@ -128,6 +138,7 @@ public final class RowHistory {
         if (key == null && keyed && ON_ONE_KEY.contains(f)) {
             throw row.bad(Column.KEY, "other rows have a key, so this one needs one too");
         }
+        to.columns.hasIgnoredFields |= !row.header().ignored().isEmpty() || value instanceof Map;
         int position = to.events();
         to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
         if (!f.equals(Operation.CAS)) {
@@ -152,13 +163,16 @@ public final class RowHistory {
         String error = row.word(Column.OUTCOME).equals(Operation.MISMATCH) ? Operation.MISMATCH : row.error();
         switch (outcome) {
             case OK -> {
-                Object result = cell(row, Column.RESULT);
-                // The value of a cas is its argument, and false as its result would mean that it was refused.
                 String f = f(row);
-                to.ok(lane, result != null || f.equals(Operation.CAS) ? result : value(row, f));
+                Object result = updatesReturnNothing && !QUERIES.contains(f) ? null : cell(row, Column.RESULT);
+                // The value of a cas is its argument, and false as its result would mean that it was refused.
+                result = result != null || f.equals(Operation.CAS) ? result : value(row, f);
+                to.columns.hasIgnoredFields |= result instanceof Map || ("".equals(result) && QUERIES.contains(f));
+                to.ok(lane, result);
             }
             case FAIL -> {
                 to.fail(lane, error);
+                to.columns.hasIgnoredFields |= row.word(Column.OUTCOME).equals("false");
                 Object actual = cell(row, Column.ACTUAL);
                 if (actual != null) {
                     to.columns.actual.set(open, to.values.intern(actual));
@@ -171,7 +185,7 @@ public final class RowHistory {
 
     private static String f(Row row) {
         String text = row.text(Column.F);
-        if (text == null) {
+        if (text == null || text.equalsIgnoreCase("ok")) {
             throw row.bad(Column.F, "expected a function: read, write, cas, …");
         }
         return Functions.standard(text);

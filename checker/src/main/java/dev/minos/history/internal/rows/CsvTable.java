@@ -17,7 +17,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,8 @@ public final class CsvTable {
     private static final Pattern RULE = Pattern.compile("[-=:+]*|```");
 
     private final Layout layout;
+    private final @Nullable Mapping mapping;
+    private final Map<List<String>, Header> mappedHeaders = new HashMap<>();
     private final Table table;
     private final Padding padding = new Padding();
     private @Nullable Header header;
@@ -42,7 +49,14 @@ public final class CsvTable {
     /** Where the header is (from 0), and what separates its names. */
     public record Layout(int titleLines, char separator) {}
 
-    private CsvTable(Layout layout) {
+    /** Rewrites the cells of a row by their names; a result of null skips the row. */
+    public interface Mapping {
+        @Nullable
+        Map<String, @Nullable Object> apply(Map<String, @Nullable Object> cells);
+    }
+
+    private CsvTable(Layout layout, @Nullable Mapping mapping) {
+        this.mapping = mapping;
         this.layout = layout;
         table = new Table(layout.separator() == ';' ? ',' : '.');
     }
@@ -83,14 +97,24 @@ public final class CsvTable {
     }
 
     /** Reads the rows below the header; refuses malformed input with a {@link BadInput}. */
-    public static Table read(BufferedInputStream in) throws IOException {
-        Layout layout = layout(TextInput.sample(in));
+    public static Table read(BufferedInputStream in, @Nullable Mapping mapping) throws IOException {
+        String sample = TextInput.sample(in);
+        Layout layout = layout(sample);
+        if (layout == null && mapping != null) {
+            String first = sample.lines().findFirst().orElse("");
+            layout = new Layout(
+                    0,
+                    Collections.max(
+                            SEPARATORS,
+                            Comparator.comparingLong(separator ->
+                                    first.chars().filter(c -> c == separator).count())));
+        }
         if (layout == null) {
             throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");
         }
         byte[] last = ("\n" + LAST_LINE).getBytes(StandardCharsets.UTF_8);
         try {
-            return new CsvTable(layout)
+            return new CsvTable(layout, mapping)
                     .read(new RecordReader(new SequenceInputStream(in, new ByteArrayInputStream(last))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -190,18 +214,41 @@ public final class CsvTable {
             table.unit(row.word(Column.START));
         } else {
             checkWidth(line, cells, names.names().size());
-            padding.add(row, fields);
-            table.add(row);
+            if (mapping == null) {
+                padding.add(row, fields);
+                table.add(row);
+            } else {
+                addMapped(mapping, row, fields);
+            }
         }
     }
 
-    private static Header header(long line, List<String> cells) {
+    private void addMapped(Mapping by, Row row, List<String> untrimmed) {
+        Map<String, @Nullable Object> named = new LinkedHashMap<>();
+        for (int at = 0; at < row.header().names().size(); at++) {
+            named.put(
+                    row.header().names().get(at),
+                    at < untrimmed.size() && !untrimmed.get(at).isEmpty() ? untrimmed.get(at) : null);
+        }
+        Map<String, @Nullable Object> fields = by.apply(named);
+        if (fields != null) {
+            Row mapped = new Row(
+                    row.line(),
+                    mappedHeaders.computeIfAbsent(List.copyOf(fields.keySet()), Header::new),
+                    new ArrayList<>(fields.values()));
+            mapped.cells().replaceAll(cell -> cell instanceof String text ? trimmed(text) : cell);
+            padding.add(mapped, new ArrayList<>(fields.values()));
+            table.add(mapped);
+        }
+    }
+
+    private Header header(long line, List<String> cells) {
         Header header = new Header(cells);
         if (header.repeated() != null) {
             throw new BadInput(line, "two columns are named \"" + header.repeated() + "\"");
         }
         for (Column column : List.of(Column.F, Column.START, Column.END)) {
-            if (!header.has(column)) {
+            if (!header.has(column) && mapping == null) {
                 throw new BadInput(line, Table.missing(column, BadInput.brief(String.join(", ", header.ignored()))));
             }
         }

@@ -58,8 +58,13 @@ public final class Header {
         }
     }
 
+    /** The column of this name; null if there is none. */
+    public static @Nullable Column columnOf(String name) {
+        return new Header(List.of(name)).positions.keySet().stream().findFirst().orElse(null);
+    }
+
     /** The lower-case letters and digits of a name or keyword. */
-    static String plain(String name) {
+    public static String plain(String name) {
         if (isPlain(name)) {
             return name;
         }
@@ -119,7 +124,7 @@ public final class Header {
     }
 
     /** The column's name in the file. */
-    String name(Column column) {
+    public String name(Column column) {
         return has(column) ? names.get(position(column)) : column.label();
     }
 

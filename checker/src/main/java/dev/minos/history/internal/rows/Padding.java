@@ -2,21 +2,23 @@ package dev.minos.history.internal.rows;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the spaces that belong to appended texts from those that lay out a CSV file. Trimmed, the appends of {@code "a "}
  * and {@code "b "} would not spell the text that a read returns. One thread, one file.
  */
 final class Padding {
-    private record Trimmed(Row row, int position, String original) {}
+    private record Trimmed(Row row, int position, @Nullable Object original) {}
 
     private final List<Trimmed> values = new ArrayList<>();
     private boolean isLayout;
 
     /** The row has the trimmed cells of {@code original}. */
-    void add(Row row, List<String> original) {
+    void add(Row row, List<?> original) {
         for (int at = 0; at < original.size() && !isLayout; at++) {
-            if (original.get(at).equals(row.cells().get(at))) {
+            if (Objects.equals(original.get(at), row.cells().get(at))) {
                 continue;
             }
             isLayout = at != row.header().position(Column.VALUE)

@@ -6,7 +6,6 @@ import dev.minos.checker.Linearizability;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
 import dev.minos.cli.internal.check.HistoryJudge;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -94,7 +93,7 @@ public final class CheckBench {
         List<History> histories = new ArrayList<>();
         CheckOptions options = judge.options();
         for (Path file : files) {
-            History history = Histories.readStandardized(file, judge.reading(), bytes -> {});
+            History history = judge.read(file);
             options = judge.fitting(file, history);
             if (!Models.register(options.model())) {
                 return null;
@@ -151,21 +150,21 @@ public final class CheckBench {
         long rounds = (long) WARM_UP_ROUNDS * repetitions;
         for (long round = 0; round < rounds && System.nanoTime() - start < WARM_UP.toNanos(); round++) {
             for (Path file : files) {
-                History history = Histories.readStandardized(file, judge.reading(), bytes -> {});
+                History history = judge.read(file);
                 Linearizability.check(history, judge.fitting(file, history));
             }
         }
     }
 
     private Row measure(Path file) throws IOException {
-        CheckOptions options = judge.fitting(file, Histories.readStandardized(file, judge.reading(), bytes -> {}));
+        CheckOptions options = judge.fitting(file, judge.read(file));
         double[] read = new double[repetitions];
         double[] decide = new double[repetitions];
         double[] explain = new double[repetitions];
         Row row = new Row();
         for (int i = 0; i < repetitions; i++) {
             long start = System.nanoTime();
-            History history = Histories.readStandardized(file, judge.reading(), bytes -> {});
+            History history = judge.read(file);
             read[i] = (System.nanoTime() - start) / 1e6;
             Verdict found = Linearizability.check(history, options);
             explain[i] = found.explainNanos() / 1e6;

@@ -24,6 +24,7 @@ import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.format.FieldRule;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
@@ -44,12 +45,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and judges the history of one file.
  *
+ * @param fields the rules of {@code --field}
  * @param mode the one read mode to judge; null for all
  * @param maxStaleness the staleness bound to check instead of linearizability; null for none
  * @param depth whether weaker consistency is measured as well
@@ -57,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HistoryJudge(
         ReadOptions reading,
+        List<String> fields,
         ModelChoice models,
         TransactionChoice transactions,
         CheckOptions options,
@@ -67,6 +71,8 @@ public record HistoryJudge(
         CheckProgress progress) {
     /** How much is wanted. */
     public enum Depth {
+        /** The verdict without hints and warnings. */
+        TRIAL,
         VERDICT,
         MEASURES
     }
@@ -98,12 +104,54 @@ public record HistoryJudge(
     /** The same with other options and no progress line. */
     HistoryJudge silent(CheckOptions other) {
         return new HistoryJudge(
-                reading, models, transactions, other, mode, maxStaleness, depth, failOnVacuous, CheckProgress.none());
+                reading,
+                fields,
+                models,
+                transactions,
+                other,
+                mode,
+                maxStaleness,
+                depth,
+                failOnVacuous,
+                CheckProgress.none());
     }
 
     /** The same for another question. */
     HistoryJudge asking(ReadOptions read, ModelChoice model, TransactionChoice levels) {
-        return new HistoryJudge(read, model, levels, options, mode, maxStaleness, depth, failOnVacuous, progress);
+        return new HistoryJudge(
+                read, fields, model, levels, options, mode, maxStaleness, depth, failOnVacuous, progress);
+    }
+
+    /** The results with more rules of {@code --field}; empty if the file cannot be checked with them. */
+    List<JudgedMode> trial(Path file, List<String> rules, Duration limit) {
+        List<String> all = new ArrayList<>(fields);
+        all.addAll(rules);
+        HistoryJudge other = new HistoryJudge(
+                reading,
+                all,
+                models,
+                transactions,
+                options.withTimeout(limit).withGracePeriod(Duration.ZERO),
+                mode,
+                maxStaleness,
+                Depth.TRIAL,
+                failOnVacuous,
+                CheckProgress.none());
+        try {
+            return other.byModel(file, format(file), other.read(file), null).modes();
+        } catch (IOException | IllegalArgumentException | OutOfMemoryError unfit) {
+            return List.of();
+        }
+    }
+
+    /** Reads a history that is not of a run. */
+    public History read(Path file) throws IOException {
+        return Histories.readStandardized(file, reading, fields, progress.reading(Files.size(file)));
+    }
+
+    /** Jepsen's tests add fields and fail reads freely, so only the other formats get notes about that. */
+    private static boolean isHomeMade(Format format) {
+        return format == Format.JSONL || format == Format.JSON || format == Format.CSV;
     }
 
     /** A pipe can be read once only, and its beginning tells the format. */
@@ -138,12 +186,14 @@ public record HistoryJudge(
         Format format = format(content);
         boolean isRun = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
         // A run's workload knows its operations by the names that it gave them.
-        History history = isRun
-                ? Histories.read(content, reading, progress.reading(Files.size(content)))
-                : Histories.readStandardized(content, reading, progress.reading(Files.size(content)));
+        History history =
+                isRun ? Histories.read(content, reading, progress.reading(Files.size(content))) : read(content);
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
+        }
+        if (run != null && !fields.isEmpty()) {
+            throw new IllegalArgumentException("--field does not apply to a run");
         }
         Judge own = run == null ? null : ownJudge(run);
         Results found;
@@ -151,13 +201,23 @@ public record HistoryJudge(
             found = run != null && own != null ? recheck(history, run, own) : byModel(file, format, history, run);
         } catch (MalformedTransactionException e) {
             throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            List<String> guess = run == null && isHomeMade(format)
+                    ? Histories.guessFields(content, reading, fields).get(0)
+                    : List.of();
+            throw guess.isEmpty() ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
+        }
+        List<String> notes = new ArrayList<>(history.notes());
+        if (run == null) {
+            UnusedInput unused = new UnusedInput(this, content, history);
+            found = new Results(found.model(), found.keys(), unused.warn(found.modes()), found.notes());
+            notes.addAll(isHomeMade(format) ? unused.notes() : unused.skipped());
         }
         List<ModeResult> results =
                 found.modes().stream().map(JudgedMode::result).toList();
         RunVerdict verdict = run == null
                 ? Verdicts.of(results, RunRecord.NONE)
                 : own != null && mode == null ? run.verdict(history, results) : run.verdictOfOnly(results);
-        List<String> notes = new ArrayList<>(history.notes());
         notes.addAll(found.notes());
         if ((maxStaleness != null || depth == Depth.MEASURES)
                 && reading.timeUnit() == null
@@ -291,8 +351,7 @@ public record HistoryJudge(
     }
 
     Format format(Path file) throws IOException {
-        Format format = reading.format() == null ? Histories.format(file) : reading.format();
-        return format == null ? Format.JSONL : format; // reading it will say what is wrong
+        return reading.format() == null ? Histories.closestFormat(file) : reading.format();
     }
 
     /** The options with the model for this history. */
@@ -332,7 +391,7 @@ public record HistoryJudge(
         CheckResult decided = decide(history, fitting, progress.checking(named, keys));
         Verdict verdict = Objects.requireNonNull(decided.verdict());
         progress.doing("measuring");
-        ModeConsistency measures = depth == Depth.VERDICT || !Models.register(fitting.model())
+        ModeConsistency measures = depth != Depth.MEASURES || !Models.register(fitting.model())
                 ? null
                 : Consistency.measure(
                         named,
@@ -341,7 +400,10 @@ public record HistoryJudge(
                         maxStaleness == null ? verdict : Linearizability.check(history, fitting));
         progress.doing("looking for hints");
         // The options of a run of ours are known, and it records an unknown outcome as such.
-        List<String> hints = verdict instanceof Verdict.Violated violated && run == null && maxStaleness == null
+        List<String> hints = verdict instanceof Verdict.Violated violated
+                        && run == null
+                        && depth != Depth.TRIAL
+                        && maxStaleness == null
                 ? Hints.of(history, chosen, options, violated)
                 : List.of();
         boolean invariant = Models.invariant(fitting.model());
@@ -350,7 +412,9 @@ public record HistoryJudge(
             String tooShort = TimeScale.tooShort(history, maxStaleness);
             decided = tooShort == null ? decided : CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
         }
-        for (String warning : warnings(history, fitting, decided.validity())) {
+        IntPredicate doubted =
+                run == null && isHomeMade(chosen.format()) ? IgnoredFailures.failuresOfReadsOnly(history) : op -> false;
+        for (String warning : warnings(history, fitting, doubted, decided.validity())) {
             decided = decided.withWarning(warning);
         }
         String level = maxStaleness == null ? null : "fresh within " + Durations.text(maxStaleness);
@@ -362,12 +426,12 @@ public record HistoryJudge(
     }
 
     /** What the check ignored or assumed, if that could change its result. */
-    private List<String> warnings(History history, CheckOptions fitting, Validity validity) {
+    private List<String> warnings(History history, CheckOptions fitting, IntPredicate doubted, Validity validity) {
         List<String> warnings = new ArrayList<>();
-        if (validity == Validity.VALID) {
+        if (validity == Validity.VALID && depth != Depth.TRIAL) {
             warnings.addAll(Linearizability.warnings(history, fitting));
-            warnings.addAll(
-                    IgnoredFailures.warnings(history, fitting, (other, brief) -> decide(other, brief, done -> {})));
+            warnings.addAll(IgnoredFailures.warnings(
+                    history, fitting, doubted, (other, brief) -> decide(other, brief, done -> {})));
         }
         if (validity != Validity.UNKNOWN && maxStaleness != null) {
             warnings.addAll(TimeScale.warnings(history));

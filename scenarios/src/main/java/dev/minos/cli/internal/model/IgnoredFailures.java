@@ -9,8 +9,12 @@ import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.format.FieldRule;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -31,11 +35,57 @@ public final class IgnoredFailures {
 
     private IgnoredFailures() {}
 
-    /** At most one warning for a history that passed {@code check} with these options. */
+    /** A note on the reads that failed for another reason than a timeout or a fault, if there are any. */
+    public static List<String> notes(History history) {
+        int count = 0;
+        for (int op = 0; op < history.size(); op++) {
+            count += isUnexplainedRead(history, op) ? 1 : 0;
+        }
+        return count == 0
+                ? List.of()
+                : List.of("reads that failed without a timeout or a connection error are ignored: " + count);
+    }
+
+    private static boolean isUnexplainedRead(History history, int op) {
+        if (history.outcome(op) == Outcome.OK || !history.f(op).equals(Operation.READ)) {
+            return false;
+        }
+        String error = history.error(op);
+        return error == null
+                ? history.outcome(op) == Outcome.FAIL
+                : !FAULT.matcher(error).find();
+    }
+
+    /** The failed reads that may have found nothing, whatever their error says: no write has failed in the same way. */
+    public static IntPredicate failuresOfReadsOnly(History history) {
+        Set<String> ofWrites = new HashSet<>();
+        for (int op = 0; op < history.size(); op++) {
+            if (history.outcome(op) != Outcome.OK && history.f(op).equals(Operation.WRITE)) {
+                ofWrites.add(failure(history, op));
+            }
+        }
+        return op -> isUnexplainedRead(history, op) && !ofWrites.contains(failure(history, op));
+    }
+
+    private static String failure(History history, int op) {
+        return Objects.requireNonNullElse(history.error(op), history.outcome(op).name());
+    }
+
+    /**
+     * At most one warning for a history that passed {@code check} with these options.
+     *
+     * @param others the failures to try besides those whose error says what they saw
+     */
     public static List<String> warnings(
-            History history, CheckOptions options, BiFunction<History, CheckOptions, CheckResult> check) {
-        IntPredicate suspect =
-                op -> history.outcome(op) != Outcome.OK && !history.refused(op) && mayObserve(history, op, options);
+            History history,
+            CheckOptions options,
+            IntPredicate others,
+            BiFunction<History, CheckOptions, CheckResult> check) {
+        boolean mayBeAbsent =
+                Models.register(options.model()) || options.model().name().equals("kv-append");
+        IntPredicate suspect = op -> history.outcome(op) != Outcome.OK
+                && !history.refused(op)
+                && (mayObserve(history, op, options) || (mayBeAbsent && others.test(op)));
         int[] suspects = IntStream.range(0, history.size()).filter(suspect).toArray();
         if (suspects.length == 0 || Models.invariant(options.model())) {
             return List.of();
@@ -90,13 +140,18 @@ public final class IgnoredFailures {
     }
 
     private static String warning(Operation failed, String verb) {
+        String error = failed.error();
         String consequence = switch (failed.f()) {
             case Operation.CAS ->
                 "saw another value, the history " + verb + " invalid; "
                         + (failed.outcome() == Outcome.FAIL
                                 ? "use --failed-cas observe"
                                 : "record them as :fail with the error mismatch");
-            case Operation.READ -> "found nothing, the history " + verb + " invalid; record them as :ok with nil";
+            case Operation.READ ->
+                "found nothing, the history " + verb + " invalid; record them as :ok with nil"
+                        + (error == null || error.contains(",")
+                                ? ""
+                                : ", or use " + FieldRule.option(List.of("absent=error:" + error)));
             default ->
                 "found the queue empty, the history " + verb + " invalid; record them as :ok with nil, or"
                         + " look for lost elements with --model total-queue";

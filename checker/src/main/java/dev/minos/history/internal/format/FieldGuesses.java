@@ -1,0 +1,458 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.Outcome;
+import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.IsoTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Guesses from their contents what the fields of a file mean, as rules of {@code --field}. A record is known by its position
+ * in the sample. One thread, one file.
+ */
+public final class FieldGuesses {
+    private static final int MOST_WORDS = 8;
+    private static final String UPDATES = "write|append|add|enqueue|txn";
+
+    private final List<Map<String, String>> records;
+    private final List<Integer> all;
+    private final List<String> free;
+    /** The field of each meaning. */
+    private final Map<String, String> fields = new HashMap<>();
+
+    private final Map<String, String> codes = new HashMap<>();
+    private final List<String> layout = new ArrayList<>();
+    private final List<String> marks = new ArrayList<>();
+    private final Map<Integer, Integer> invocations = new HashMap<>();
+    private String invoke = "";
+
+    public FieldGuesses(FieldSample sample) {
+        records = sample.records;
+        all = IntStream.range(0, records.size()).boxed().toList();
+        free = new ArrayList<>(records.stream()
+                .flatMap(record -> record.keySet().stream())
+                .distinct()
+                .limit(FieldSample.MOST_FIELDS)
+                .toList());
+        take(
+                "type",
+                field -> contents(all, field).size() <= MOST_WORDS
+                                && !invocationWord(field).isEmpty()
+                        ? 1
+                        : 0);
+        invoke = invocationWord(field("type"));
+        take(
+                "f",
+                field -> !contents(all, field).isEmpty()
+                                && contents(all, field).stream().allMatch(Functions::isKnown)
+                        ? (Header.columnOf(field) == Column.F ? 2 : 1)
+                        : 0);
+        byNames();
+        take("f", field -> field.matches("(?i).*(kind|type|op|cmd)") ? 1 : 0);
+        if (!fields.containsKey("f")) {
+            return;
+        }
+        if (invoke.isEmpty()) {
+            times();
+        } else {
+            events();
+        }
+        functionCodes();
+        values();
+        take(
+                "outcome",
+                field -> contents(all, field).stream()
+                                .anyMatch(word -> outcome(word) == Outcome.OK && !word.equalsIgnoreCase("true"))
+                        ? 1
+                        : 0);
+        for (String word :
+                contents(all, field("outcome")).stream().limit(MOST_WORDS).toList()) {
+            if (outcome(word) == null) {
+                List<Integer> marked = where(all, r -> get(r, "outcome").equals(word));
+                layout.add((marked.stream().anyMatch(this::returnsData) ? "ok" : meaningOfWord(marked, word)) + "="
+                        + field("outcome") + ":" + word);
+            }
+        }
+        free.forEach(this::marks);
+        if (has(where(all, r -> get(r, "outcome").equalsIgnoreCase("false")), "(?!read|cas).*")) {
+            marks.add("info=" + field("outcome") + ":false");
+        }
+        String result = field(fields.containsKey("output") ? "output" : "value");
+        if (marks.stream().noneMatch(mark -> mark.startsWith("absent"))
+                && reads().stream().anyMatch(r -> "".equals(records.get(r).get(result)))) {
+            marks.add("absent=" + result + ":");
+        }
+        renames();
+    }
+
+    /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
+    public List<String> layout() {
+        return layout;
+    }
+
+    /** The rules for fields that vary with the outcome. The likeliest rule of a field comes first. */
+    public List<String> marks() {
+        return marks;
+    }
+
+    /** The rule for a top-level field of unknown name whose contents are all functions; null if there is none. */
+    public @Nullable String certain() {
+        String rule = "f=" + field("f");
+        return layout.contains(rule)
+                        && !rule.contains(".")
+                        && contents(all, field("f")).stream().allMatch(Functions::isKnown)
+                ? rule
+                : null;
+    }
+
+    /** Keeps the fields that the reader would not find, or would take for something else. */
+    private void renames() {
+        Header header = new Header(records.stream()
+                .flatMap(record -> record.keySet().stream())
+                .distinct()
+                .toList());
+        Map<String, String> found = new LinkedHashMap<>(Map.of("type", "type"));
+        for (Column column : Column.values()) {
+            boolean ofEvents = column.label().matches("process|f|key|value|error|actual|mode|node");
+            found.put(
+                    meaning(column),
+                    invoke.isEmpty()
+                            ? (header.has(column) ? header.name(column) : "")
+                            : ofEvents ? column.label() : "");
+        }
+        layout.addAll(
+                0,
+                found.keySet().stream()
+                        .filter(meaning -> fields.containsKey(meaning)
+                                && !field(meaning).equals(found.get(meaning))
+                                && !field(meaning).equals("err"))
+                        .map(meaning -> meaning + "=" + field(meaning))
+                        .toList());
+    }
+
+    private static String meaning(Column column) {
+        return column == Column.RESULT ? "output" : column.label();
+    }
+
+    /** A nested field is known by the last part of its path. */
+    private void byNames() {
+        for (String field : free.stream()
+                .sorted(Comparator.comparing((String name) -> name.contains(".")))
+                .toList()) {
+            Column column = Header.columnOf(field.substring(field.lastIndexOf('.') + 1));
+            String meaning = column == null ? "" : meaning(column);
+            if (column == Column.VALUE && fields.containsKey("value") && field.matches("(?i).*new.*")) {
+                meaning = "new";
+            } else if ((column == Column.VALUE && field.matches("(?i)(out|re[spt]).*\\..*"))
+                    || (column == Column.OUTCOME
+                            && field.matches("(?i).*result")
+                            && !contents(all, field).stream().allMatch(word -> word.matches("\\D{2,}")))) {
+                meaning = "output";
+            }
+            // Beside a type that states the outcome, a flag such as "ok" means something else.
+            boolean isFlag = column == Column.OUTCOME
+                    && (field.contains(".") || contents(all, field("type")).contains("ok"));
+            boolean isTime = column == Column.START || column == Column.END;
+            if (column != null
+                    && !(isFlag && meaning.equals("outcome"))
+                    && !(isTime && (!invoke.isEmpty() || contents(all, field).contains("true")))
+                    && fields.putIfAbsent(meaning, field) == null) {
+                free.remove(field);
+            }
+        }
+        free.removeIf(
+                field -> !invoke.isEmpty() && (JsonLine.NAMES.contains(field) || field.equals(JepsenEvents.SEEK)));
+    }
+
+    private String invocationWord(String field) {
+        return contents(all, field).stream()
+                .filter(word -> word.matches("(?i)inv(oke|ocation)?|call|start|begin|req(uest)?"))
+                .filter(word -> 3 * where(all, r -> cell(r, field).equals(word)).size() >= all.size())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The start and the end are the two numbers or times of a row that are closest to each other. */
+    private void times() {
+        take(
+                "start",
+                start -> fields.containsKey("end")
+                        ? closeness(start, field("end"))
+                        : free.stream()
+                                .mapToDouble(end -> closeness(start, end))
+                                .max()
+                                .orElse(0));
+        take("end", end -> closeness(field("start"), end));
+        contents(where(all, r -> time(get(r, "end")) <= 0 && time(get(r, "end")) < time(get(r, "start"))), field("end"))
+                .stream()
+                .limit(1)
+                .forEach(never -> layout.add("info=" + field("end") + ":" + never));
+    }
+
+    private double closeness(String start, String end) {
+        double[] ratios = all.stream()
+                .limit(50)
+                .mapToDouble(r -> time(cell(r, end)) / (time(cell(r, end)) - time(cell(r, start))))
+                .filter(ratio -> ratio >= 1 && Double.isFinite(ratio))
+                .sorted()
+                .toArray();
+        return 3 * ratios.length < 2 * Math.min(50, all.size()) ? 0 : ratios[ratios.length / 2];
+    }
+
+    private static double time(String text) {
+        IsoTime iso = IsoTime.parse(text);
+        return iso != null
+                ? iso.seconds().doubleValue()
+                : text.matches("-?\\d+(\\.\\d+)?([eE]\\d+)?") ? Double.parseDouble(text) : Double.NaN;
+    }
+
+    private void events() {
+        for (String word : contents(all, field("type"))) {
+            if (!JepsenEvents.isType(Header.plain(word))) {
+                Outcome outcome = outcome(word);
+                String meaning = word.equals(invoke)
+                        ? "invoke"
+                        : outcome != null
+                                ? Header.plain(outcome.name())
+                                : word.matches("(?i)re[tsp].*|end|done|comp.*|fin.*") ? "return" : "info";
+                layout.add(meaning + "=" + field("type") + ":" + word);
+            }
+        }
+        // Without concurrency the events of a key alternate too, but a process is more often a number.
+        take("process", field -> !pair(field) ? 0 : cell(0, field).matches("\\d+") ? 2 : 1);
+        if (!pair(field("process"))
+                && IntStream.range(1, all.size()).anyMatch(r -> time(cell(r, "time")) < time(cell(r - 1, "time")))) {
+            layout.add("order=time");
+        }
+        if (all.stream().anyMatch(r -> !cell(r, "process").matches("\\d*") && Functions.isKnown(f(r)))) {
+            layout.add("process=process");
+        }
+        // A clock of another name is a field that grows from each invocation to its completion.
+        free.stream()
+                .filter(field -> invocations.size() > 1
+                        && invocations.entrySet().stream()
+                                .allMatch(op -> time(cell(op.getKey(), field)) > time(cell(op.getValue(), field))))
+                .filter(field -> cell(0, "time").isEmpty()
+                        && IntStream.range(1, all.size())
+                                .anyMatch(r -> time(cell(r, field)) < time(cell(r - 1, field))))
+                .forEach(field -> marks.add("order=" + field));
+    }
+
+    /** Finds the invocation of each completion; false unless they alternate for each content of the field. */
+    private boolean pair(String field) {
+        Map<String, Integer> open = new HashMap<>();
+        invocations.clear();
+        for (int r = 0; r < Math.min(all.size(), FieldSample.FIRST / 2); r++) {
+            Integer before = completes(r) ? open.remove(cell(r, field)) : open.put(cell(r, field), r);
+            if (completes(r) == (before == null) || cell(r, field).isEmpty()) {
+                return false;
+            } else if (before != null) {
+                invocations.put(r, before);
+            }
+        }
+        return true;
+    }
+
+    /** A function that is a digit or a letter is known by the fields that its operations fill. */
+    private void functionCodes() {
+        for (String code : contents(all, field("f")).stream()
+                .filter(f -> f.length() == 1)
+                .sorted()
+                .toList()) {
+            Predicate<String> fills =
+                    meaning -> all.stream().anyMatch(r -> get(r, "f").equals(code) && FieldRule.isSet(get(r, meaning)));
+            boolean reads = fields.containsKey("output")
+                    ? fills.test("output") && !fills.test("value")
+                    : code.matches("(?i)[0rg]");
+            String update = !fills.test("value") && fields.containsKey("value")
+                    ? "delete"
+                    : codes.containsValue("write") ? "append" : "write";
+            codes.put(code, fills.test("expected") ? "cas" : reads ? "read" : update);
+            layout.add(codes.get(code) + "=" + field("f") + ":" + code);
+        }
+    }
+
+    /** Reads return what was written, and they do so under the same key. */
+    private void values() {
+        List<Integer> writes = where(all, r -> f(r).matches(UPDATES));
+        List<Integer> reads = reads();
+        if (contents(writes, field("value")).isEmpty() && !writes.isEmpty() && fields.containsKey("value")) {
+            fields.putIfAbsent("output", field("value"));
+            fields.remove("value");
+        }
+        Set<String> returned =
+                reads.stream().flatMap(r -> records.get(r).values().stream()).collect(Collectors.toSet());
+        take(
+                "value",
+                field -> contents(writes, field).stream().anyMatch(returned::contains)
+                        ? contents(writes, field).size() + free.indexOf(field) / 100.0
+                        : 0);
+        Set<String> written = contents(writes, field("value"));
+        if (reads.stream().noneMatch(this::returnsData)) {
+            if (contents(reads, field("outcome")).stream().anyMatch(written::contains)) {
+                free.add(field("outcome"));
+                fields.remove("outcome");
+            }
+            // A field that every write fills with something else, such as an id, holds no results.
+            take(
+                    "output",
+                    field -> writes.stream()
+                                    .allMatch(r -> cell(r, field).matches(".*[1-9].*")
+                                            && !cell(r, field).equals(get(r, "value")))
+                            ? 0
+                            : where(reads, r -> written.contains(cell(r, field)))
+                                    .size());
+        }
+        List<Integer> answered = where(reads, r -> written.contains(result(r)));
+        take("key", field -> {
+            Set<String> pairs = writes.stream()
+                    .map(r -> cell(r, field) + "=" + get(r, "value"))
+                    .collect(Collectors.toSet());
+            int same = where(
+                            answered,
+                            r -> pairs.contains(cell(invocations.getOrDefault(r, r), field) + "=" + result(r)))
+                    .size();
+            boolean isEverywhere = all.stream()
+                    .allMatch(r -> !cell(r, field).matches("(?i)|true|false") || (!invoke.isEmpty() && completes(r)));
+            return isEverywhere && 10 * same > 9 * answered.size()
+                    ? contents(answered, field).size() - 1
+                    : 0;
+        });
+    }
+
+    /** A field varies with the outcome if all reads that returned data agree in it, and some other operations differ. */
+    private void marks(String field) {
+        List<Integer> completed = where(all, this::completes);
+        Set<String> words = contents(completed, field);
+        Set<String> usual = contents(where(all, this::returnsData), field);
+        boolean isUsuallySet = usual.stream().anyMatch(FieldRule::isSet);
+        if (words.stream().allMatch(word -> word.matches("(?i)true|false|0|1"))
+                || (!isUsuallySet && words.size() > MOST_WORDS)) {
+            List<Integer> set = where(completed, r -> FieldRule.isSet(cell(r, field)));
+            List<Integer> unset = where(completed, r -> !FieldRule.isSet(cell(r, field)));
+            Outcome named = outcome(field.substring(field.lastIndexOf('.') + 1));
+            if (named == Outcome.INFO || named == Outcome.FAIL) {
+                marks.addAll(set.isEmpty() ? List.of() : List.of(Header.plain(named.name()) + "=" + field));
+            } else if (!words.isEmpty()) {
+                if (has(unset, "cas")
+                        && (has(set, "cas") || set.isEmpty())
+                        && (isUsuallySet || !has(set, "(?!cas).*"))) {
+                    marks.add("mismatch=" + field + ":false");
+                }
+                flag(field + ":false", unset, set);
+                flag(field, set, unset);
+            }
+        } else if (words.size() <= MOST_WORDS
+                && usual.size() <= 1
+                && 2
+                                * where(
+                                                completed,
+                                                r -> usual.contains(cell(r, field))
+                                                        || cell(r, field).isEmpty())
+                                        .size()
+                        >= completed.size()) {
+            words.stream()
+                    .filter(word -> !usual.contains(word) && !word.contains(","))
+                    .forEach(word -> marks.add(meaningOfWord(
+                                    where(completed, r -> cell(r, field).equals(word)), word) + "=" + field + ":"
+                            + word));
+        }
+    }
+
+    /** A flag that tells some updates from others is about their fate; one that tells only reads apart is about the key. */
+    private void flag(String condition, List<Integer> marked, List<Integer> others) {
+        if (marked.stream().noneMatch(this::returnsData)) {
+            boolean splits = has(marked, UPDATES) && has(others, UPDATES);
+            if (!splits && has(marked, "read|dequeue")) {
+                marks.add("absent=" + condition);
+            }
+            if (splits || (!marked.isEmpty() && !others.isEmpty() && !has(marked, UPDATES))) {
+                marks.add("info=" + condition);
+            }
+        }
+    }
+
+    private String meaningOfWord(List<Integer> marked, String word) {
+        if (outcome(word) != null || word.matches("(?i)err(or)?|.*(time|deadline).*|5\\d\\d")) {
+            return outcome(word) == Outcome.FAIL ? "fail" : "info";
+        }
+        return !has(marked, "(?!read).*") ? "absent" : !has(marked, "(?!cas).*") ? "mismatch" : "info";
+    }
+
+    /** Gives a meaning that has no field yet to the free field with the highest positive score. */
+    private void take(String meaning, ToDoubleFunction<String> score) {
+        double best = 0;
+        for (String field : fields.containsKey(meaning) ? List.<String>of() : free) {
+            double points = score.applyAsDouble(field);
+            if (points > best) {
+                best = points;
+                fields.put(meaning, field);
+            }
+        }
+        free.remove(field(meaning));
+    }
+
+    private static @Nullable Outcome outcome(String word) {
+        return OutcomeWords.of(Header.plain(word));
+    }
+
+    private boolean has(List<Integer> some, String functions) {
+        return some.stream().map(this::f).distinct().anyMatch(f -> f.matches(functions));
+    }
+
+    private List<Integer> reads() {
+        return where(all, r -> completes(r) && RowHistory.QUERIES.contains(f(r)));
+    }
+
+    private boolean returnsData(int r) {
+        return completes(r) && RowHistory.QUERIES.contains(f(r)) && FieldRule.isSet(result(r));
+    }
+
+    private String result(int r) {
+        return get(r, get(r, "output").isEmpty() ? "value" : "output");
+    }
+
+    private boolean completes(int r) {
+        return invoke.isEmpty() || !get(r, "type").equals(invoke);
+    }
+
+    private String f(int r) {
+        String f = get(invocations.getOrDefault(r, r), "f");
+        return codes.getOrDefault(f, Functions.standard(f));
+    }
+
+    private String field(String meaning) {
+        return fields.getOrDefault(meaning, "\n");
+    }
+
+    private String get(int r, String meaning) {
+        return cell(r, field(meaning));
+    }
+
+    private String cell(int r, String field) {
+        return records.get(r).getOrDefault(field, "");
+    }
+
+    private Set<String> contents(List<Integer> some, String field) {
+        return some.stream()
+                .map(r -> cell(r, field))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static List<Integer> where(List<Integer> some, Predicate<Integer> test) {
+        return some.stream().filter(test).toList();
+    }
+}

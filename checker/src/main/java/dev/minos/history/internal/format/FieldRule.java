@@ -1,0 +1,69 @@
+package dev.minos.history.internal.format;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code MEANING=FIELD[:CONTENT]} of {@code --field}.
+ *
+ * @param content what the field holds where the meaning applies; null if the field is renamed
+ */
+public record FieldRule(
+        String meaning, String field, @Nullable String content) {
+    /** If several apply to an operation, the first counts. */
+    static final List<String> OUTCOMES = List.of("info", "fail", "absent", "mismatch", "ok");
+
+    private static final List<String> FIELDS = List.of(
+            "process type f key value output expected new start end time outcome error actual mode node order ignore"
+                    .split(" ", -1));
+    private static final Set<String> UNSET = Set.of("", "false", "0", "null", "nil", "<nil>");
+
+    /** Throws {@link IllegalArgumentException} if the text is no rule. */
+    public static FieldRule parse(String text) {
+        String[] sides = text.split("=", 2);
+        String meaning = sides[0];
+        boolean isWord =
+                OUTCOMES.contains(meaning) || Functions.KNOWN.contains(meaning) || meaning.matches("invoke|return");
+        if (sides.length < 2 || sides[1].isEmpty() || !(isWord || FIELDS.contains(meaning))) {
+            throw new IllegalArgumentException("--field is '" + text + "', expected MEANING=FIELD for "
+                    + String.join(", ", FIELDS) + "; or MEANING=FIELD[:CONTENT] for invoke, return, "
+                    + String.join(", ", OUTCOMES) + " or a function such as read.");
+        }
+        String[] source = sides[1].split(":", isWord ? 2 : 1);
+        return new FieldRule(meaning, source[0], source.length == 2 ? source[1] : isWord ? "true" : null);
+    }
+
+    /** The option that states these rules, quoted for a shell. */
+    public static String option(List<String> rules) {
+        String all = String.join(",", rules);
+        return "--field " + (all.matches("[\\w.,:=-]*") ? all : "'" + all.replace("'", "'\\''") + "'");
+    }
+
+    /** What to append to a refusal; empty without a guess. */
+    public static String advice(List<String> guess) {
+        return guess.isEmpty() ? "" : ". If this guess is right, add " + option(guess);
+    }
+
+    boolean renames() {
+        return content == null;
+    }
+
+    boolean isFlag() {
+        return "true".equals(content) || "false".equals(content);
+    }
+
+    boolean holds(@Nullable Object found) {
+        return isFlag() ? isSet(found) == "true".equals(content) : text(found).equals(content);
+    }
+
+    /** Go omits zero values, so a missing field is as good as false, 0 or an empty text. */
+    static boolean isSet(@Nullable Object content) {
+        return !UNSET.contains(text(content).toLowerCase(Locale.ROOT));
+    }
+
+    static String text(@Nullable Object content) {
+        return content == null ? "" : JepsenEvents.name(content).strip();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.format.JepsenEvents.Raw;
+import dev.minos.history.internal.text.BadInput;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Sorts events by their times. As in rows, operations that meet at one time are concurrent. One thread, one file. */
+final class TimeOrder {
+    private record Timed(BigDecimal time, boolean completes, Raw raw) {}
+
+    private final List<Timed> events = new ArrayList<>();
+
+    void add(Raw raw) {
+        if (raw.time == null) {
+            throw new IllegalArgumentException("the event has no time, so it cannot be ordered");
+        }
+        Number time =
+                raw.time instanceof Number number ? number : (Number) JepsenEvents.nanos(raw.time, null, "a number");
+        events.add(new Timed(
+                new BigDecimal(time.toString()), !JepsenEvents.name(raw.type).equals("invoke"), raw));
+    }
+
+    /** Operations of one process may then overlap, so each is added under a number of its own and renamed afterwards. */
+    void replay(Consumer<Raw> to, Columns columns) {
+        events.sort(Comparator.comparing(Timed::time));
+        List<Long> processes = new ArrayList<>();
+        Map<Long, Long> open = new HashMap<>();
+        for (Timed event : events) {
+            if (event.raw().process instanceof Long process) {
+                if (event.completes() != open.containsKey(process)) {
+                    throw new BadInput(
+                            event.raw().line,
+                            "by their times, the invocations and completions of process " + process
+                                    + " do not alternate");
+                }
+                open.putIfAbsent(process, (long) processes.size());
+                processes.add(process);
+                event.raw().process = event.completes() ? open.remove(process) : open.get(process);
+            }
+        }
+        events.sort(Comparator.comparing(Timed::time).thenComparing(Timed::completes));
+        for (Timed event : events) {
+            try {
+                to.accept(event.raw());
+            } catch (IllegalArgumentException e) {
+                throw new BadInput(event.raw().line, String.valueOf(e.getMessage()));
+            }
+        }
+        for (int row = 0; row < columns.size; row++) {
+            columns.process.set(row, processes.get(columns.process.get(row)).intValue());
+        }
+    }
+}

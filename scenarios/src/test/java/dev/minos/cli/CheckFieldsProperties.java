@@ -1,0 +1,190 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A history whose fields and lines are renamed, nested and reordered keeps its verdict, or the output names the cause. */
+class CheckFieldsProperties {
+    private static final Pattern OPTION = Pattern.compile("(?:add|With) --field (\\S+)");
+
+    enum Syntax {
+        JSON_ROWS,
+        CSV,
+        JSON_EVENTS,
+        EDN
+    }
+
+    @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
+    void theVerdictStaysOrThePrintedOptionRestoresIt(@ForAll long seed, @ForAll Syntax syntax, @ForAll boolean stale)
+            throws IOException {
+        Random random = new Random(seed);
+        boolean ofEvents = syntax == Syntax.JSON_EVENTS || syntax == Syntax.EDN;
+        List<Map<String, Object>> records = ofEvents ? events(rows(random, stale)) : rows(random, stale);
+        List<String> meanings = new ArrayList<>(List.of("process", "f", "key", "value", "info", "absent"));
+        meanings.addAll(ofEvents ? List.of("type", "time") : List.of("start", "end"));
+        Collections.shuffle(meanings, random);
+        Map<String, String> names = new LinkedHashMap<>();
+        List<String> rules = new ArrayList<>();
+        for (String meaning : meanings) {
+            String name = meaning.matches("info|absent") || random.nextInt(3) == 0 ? "x" + names.size() : meaning;
+            names.put(meaning, syntax != Syntax.CSV && random.nextInt(4) == 0 ? "n" + names.size() + "." + name : name);
+            rules.add(meaning.replace("time", "order") + "=" + names.get(meaning)
+                    + (meaning.equals("absent") ? ":false" : ""));
+        }
+        if (!ofEvents) {
+            Collections.shuffle(records, random);
+        } else if (random.nextBoolean()) {
+            records.sort(Comparator.comparing(event -> String.valueOf(event.get("process"))));
+        }
+        String text = (syntax == Syntax.CSV ? String.join(",", names.values()) + "\n" : "")
+                + records.stream().map(record -> line(syntax, record, names)).collect(Collectors.joining());
+        char verdict = stale ? '1' : '0';
+
+        List<String> followed = new ArrayList<>();
+        String output = check(text, followed);
+        for (int round = 0; output.charAt(0) != verdict; round++) {
+            Matcher option = OPTION.matcher(output);
+            assertTrue(round < 3 && option.find(), rules + " " + followed + " " + output);
+            followed.add(option.group(1));
+            output = check(text, followed);
+        }
+
+        String stated = check(text, rules);
+        assertEquals(verdict, stated.charAt(0), stated);
+        assertFalse(stated.contains("ignore"), stated);
+    }
+
+    /** Operations that follow one another on two keys, with lost writes that are flagged and Go's "" for an absent key. */
+    private static List<Map<String, Object>> rows(Random random, boolean stale) {
+        List<Map<String, Object>> rows = new ArrayList<>();
+        Map<String, String> store = new HashMap<>();
+        for (int i = 0; i < 40; i++) {
+            String key = "k" + i % 2;
+            String f = i < 2 || i / 2 == 18
+                    ? "put"
+                    : i < 4 || i > 37
+                            ? "get"
+                            : List.of("put", "put", "get", "get", "del").get(random.nextInt(5));
+            boolean lost = i > 3 && i < 36 && f.equals("put") && random.nextInt(4) == 0;
+            if (!lost && !f.equals("get")) {
+                store.put(key, f.equals("put") ? "v" + i : "");
+            }
+            String value = lost ? "v" + i : stale && i == 39 ? "v1" : store.getOrDefault(key, "");
+            rows.add(Map.of(
+                    "process",
+                    i % 3,
+                    "f",
+                    f,
+                    "key",
+                    key,
+                    "value",
+                    value,
+                    "start",
+                    1000 + 10 * i,
+                    "end",
+                    1005 + 10 * i,
+                    "info",
+                    lost,
+                    "absent",
+                    f.equals("get") && !value.isEmpty()));
+        }
+        return rows;
+    }
+
+    private static List<Map<String, Object>> events(List<Map<String, Object>> rows) {
+        List<Map<String, Object>> events = new ArrayList<>();
+        for (Map<String, Object> row : rows) {
+            for (String time : List.of("start", "end")) {
+                Map<String, Object> event = new HashMap<>(row);
+                event.put("type", time.equals("start") ? "invoke" : "ok");
+                event.put("time", row.getOrDefault(time, 0));
+                event.put("f", row.containsValue("get") ? "read" : row.containsValue("put") ? "write" : "delete");
+                if (time.equals("start")) {
+                    event.keySet().removeAll(List.of("info", "absent", row.containsValue("put") ? "" : "value"));
+                }
+                events.add(event);
+            }
+        }
+        return events;
+    }
+
+    private static String line(Syntax syntax, Map<String, Object> record, Map<String, String> names) {
+        List<String> cells = new ArrayList<>();
+        names.forEach((meaning, name) -> {
+            Object content = record.get(meaning);
+            String cell = content instanceof String ? "\"" + content + "\"" : String.valueOf(content);
+            String label = name.replaceAll("\\w+", syntax == Syntax.EDN ? ":$0 " : "\"$0\":")
+                    .replace('.', '{');
+            if (content != null) {
+                cells.add(syntax == Syntax.CSV ? cell : label + cell + (name.contains(".") ? "}" : ""));
+            }
+        });
+        return syntax == Syntax.CSV ? String.join(",", cells) + "\n" : "{" + String.join(",", cells) + "}\n";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            what,value,start,end;put,a,1,2;get,a,3,4                                 |                       | ^0.*from "what"
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               |                       | ^0.*found nothing
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               | absent=error:gone: 7  | ^1
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,EOF;put,b,7,8,EOF     |                       | ^0(?!.*warning).*reads that failed
+            f,value,start,end,ok;put,a,1,2,true;get,,5,6,false                       | absent=ok:false       | ^1
+            f,value,start,end,hit,err;put,a,1,2;get,a,3,4,true;get,,5,6,false,reset  | absent=hit:false      | ^0
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,reset                 | absent=value:         | ^0
+            f,value,start,end,hit;put,a,1,2;get,a,3,4,true                           | absent=hti:false      | ^65.*"hti"
+            f,value,start,end;put,a,1,2                                              | colour=f              | ^64.*MEANING=FIELD
+            f,value,start,end;1,a,1,2;0,a,3,4                                        |                       | ^64.*read=f:0,write=f:1
+            type,kind,value,start,end;ok,put,a,1,2;fail,put,b,3,4;ok,get,a,5,6       |                       | ^0.*from "kind"
+            f,value,start,end,ok;put,a,1,2,false;get,a,3,4,true                      |                       | ^1.*info=ok:false
+            f,value,start,end;put,a,1,-1;get,a,3,4                                   |                       | ^65.*info=end:-1
+            f,value,old,start,end,won;put,a,,1,2;cas,b,a,3,4,false                   | mismatch=won:false    | ^1
+            f,value,start,end,id;put,a,1,2,7;put,b,3,4,8;get,a,5,6,9                 |                       | ^1(?!.*--field)
+            {'f':'append','value':'a','output':'','start':1,'end':2};{'f':'get','output':'a','start':3,'end':4} | | ^0
+            {:process 0 :type :invoke :f :write :value 1 :time 1};{:process 0 :type :ok :f :write :time 2};{:process 1 :type :invoke :f :read :time 2};{:process 1 :type :ok :f :read :time 3} | order=time | ^0
+            {:process 0 :type :invoke :f :txn :value [[:append 1 1]]};{:process 0 :type :ok :f :txn :value [[:append 1 1]]};{:process :last :type :invoke :f :txn :value [[:r 1 nil]]};{:process :last :type :ok :f :txn :value [[:r 1 [2]]]} | | ^0.*warning.*"last".*invalid
+            """)
+    void eachRuleHasItsEffect(String lines, String rule, String pattern) throws IOException {
+        String output =
+                check(lines.replace(';', '\n').replace('\'', '"') + "\n", rule == null ? List.of() : List.of(rule));
+        assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(output).find(), output);
+    }
+
+    /** The exit code and the output. */
+    private static String check(String text, List<String> rules) throws IOException {
+        Path file = Files.writeString(Files.createTempFile("history", ""), text);
+        try {
+            List<String> arguments = new ArrayList<>(List.of("check", file.toString()));
+            if (!rules.isEmpty()) {
+                arguments.addAll(List.of("--field", String.join(",", rules)));
+            }
+            StringWriter output = new StringWriter();
+            PrintWriter to = new PrintWriter(output);
+            return Main.execute(to, to, arguments.toArray(String[]::new)) + " " + output;
+        } finally {
+            Files.delete(file);
+        }
+    }
+}
