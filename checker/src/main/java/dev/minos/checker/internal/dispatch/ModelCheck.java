@@ -46,6 +46,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private static final int LONG_COUNTER = 64;
     /** Up to this size the search is quick, and its counterexample shows the source of every read. */
     private static final int FEW_TRANSACTIONS = 16;
+    /** With so few transactions open at once, the search is faster than the monitor. */
+    private static final int FEW_OPEN = 3;
 
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
@@ -82,9 +84,11 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         Stopwatch clock = new Stopwatch(System::nanoTime);
         boolean compact = engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof AppendModel;
         Key key = new Key(part, operations(part, compact, budget), budget, clock);
-        boolean few =
-                ConfiguredModel.of(model).base() instanceof MultiRegisterModel && key.whole.size() <= FEW_TRANSACTIONS;
-        KeyResult monitored = engine == Engine.SEARCH || (few && engine == Engine.AUTO) ? null : key.monitor(effort);
+        KeyResult easy = engine == Engine.AUTO ? key.easyMultiRegister() : null;
+        if (easy != null) {
+            return easy;
+        }
+        KeyResult monitored = engine == Engine.SEARCH ? null : key.monitor(effort);
         if (monitored != null) {
             return engine == Engine.ALL ? key.compared(monitored) : monitored;
         }
@@ -148,6 +152,23 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                 return linearizable(MONITOR, finding, monitors.holds(finding.order()));
             }
             return violated(MONITOR, finding, monitors.explain(finding, this::recordedAt, startMinimizing()));
+        }
+
+        /** Returns the result of a brief search of a short or nearly sequential multi-register, and otherwise null. */
+        @Nullable
+        KeyResult easyMultiRegister() {
+            if (!(ConfiguredModel.of(model).base() instanceof MultiRegisterModel)) {
+                return null;
+            }
+            int open = 0;
+            for (int at = 0; at < whole.events.length && open <= FEW_OPEN; at++) {
+                open += whole.events[at] < 0 ? -1 : 1;
+            }
+            try {
+                return open <= FEW_OPEN || whole.size() <= FEW_TRANSACTIONS ? search(Effort.LITTLE) : null;
+            } catch (SearchBudget.Exceeded spent) {
+                return null;
+            }
         }
 
         /** The recorded operation that was invoked at this position of the history. */

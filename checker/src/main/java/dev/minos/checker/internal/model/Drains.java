@@ -6,7 +6,9 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +42,22 @@ public final class Drains {
      * drain keep its index and its interval.
      */
     public static List<Operation> split(List<Operation> operations, int initialSize) {
-        return parts(
-                operations,
-                initialSize + operations.stream().mapToLong(Drains::growth).sum(),
-                -1);
+        boolean needed = operations.stream()
+                .anyMatch(op -> op.outcome() == Outcome.INFO && op.f().equals(DRAIN));
+        return parts(operations, needed ? initialSize + unreturned(operations) : 0, -1);
+    }
+
+    /** Counts by value, so that an element which is returned too often does not account for another one. */
+    private static long unreturned(List<Operation> operations) {
+        Map<@Nullable Object, Long> left = new HashMap<>();
+        for (Operation op : operations) {
+            if (consumes(op) && op.f().equals(DRAIN)) {
+                elements(op).forEach(element -> left.merge(element, -1L, Long::sum));
+            } else {
+                left.merge(consumes(op) ? op.result() : op.argument(), growth(op), Long::sum);
+            }
+        }
+        return left.values().stream().mapToLong(count -> Math.max(0, count)).sum();
     }
 
     /**

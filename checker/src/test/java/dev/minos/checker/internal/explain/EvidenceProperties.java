@@ -137,6 +137,21 @@ final class EvidenceProperties {
     }
 
     @Example
+    void anElementThatIsReturnedTooOftenDoesNotHideAnIndeterminateDrain() {
+        HistoryBuilder clients =
+                History.builder().invoke(1, "enqueue", null, 1L).ok(1);
+        clients.invoke(2, "drain", null).info(2).invoke(3, "drain", null).ok(3, List.of());
+        clients.invoke(4, "enqueue", null, 2L)
+                .ok(4)
+                .invoke(5, "enqueue", null, 2L)
+                .ok(5);
+        History history =
+                clients.invoke(6, "drain", null).ok(6, List.of(2L, 2L, 2L)).build();
+        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withModel(Models.named("queue")));
+        assertEquals(6, ((Verdict.Violated) verdict).counterexample().culprit().process());
+    }
+
+    @Example
     void aRefusalBetweenTheTwoWinnersOfALostUpdateIsNotBlamed() {
         HistoryBuilder clients = History.builder().invoke(1, "write", null, 1L).ok(1);
         clients.invokeCas(2, null, 1L, 2L).ok(2).invokeCas(3, null, 1L, 3L).refuse(3);
