@@ -68,8 +68,9 @@ final class ArchitectureTest {
             "checker.internal.dispatch.RegisterCheck",
             // The differences between reads of a set.
             "history.internal.column.Members",
-            // The check command validates and prints the rules of --field.
+            // The check command validates, guesses and prints the rules of --field.
             "history.internal.format.FieldRule",
+            "history.internal.format.HistoryFile",
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
             // Nodes in containers, whose links are filtered as those of hosts are.

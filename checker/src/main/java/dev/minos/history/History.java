@@ -102,7 +102,7 @@ public final class History {
         return notes;
     }
 
-    /** Whether the file has fields whose meaning the reader may have missed; see {@link Histories#guessFields}. */
+    /** Whether the file has fields whose meaning the reader may have missed. */
     public boolean hasIgnoredFields() {
         return columns.hasIgnoredFields;
     }

@@ -23,10 +23,6 @@ public final class HistoryFormatException extends IOException {
         return new HistoryFormatException(original, line, problem);
     }
 
-    HistoryFormatException with(String advice) {
-        return new HistoryFormatException(file, line, problem + advice);
-    }
-
     /** The file, as it was given. */
     public String file() {
         return file;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.format.HistoryFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -67,7 +68,8 @@ class FastPathProperties {
             throws IOException {
         History history;
         try {
-            history = History.of(format.read(
+            history = History.of(HistoryFile.read(
+                    format,
                     new BufferedInputStream(new ByteArrayInputStream(file)),
                     "file",
                     new ReadOptions(format, keys),

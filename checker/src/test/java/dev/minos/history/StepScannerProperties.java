@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.column.StepScanner;
+import dev.minos.history.internal.format.HistoryFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -110,7 +111,7 @@ class StepScannerProperties {
         var in = new BufferedInputStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         History history;
         try {
-            history = History.of(format.read(in, "file", ReadOptions.detect(), blocks));
+            history = History.of(HistoryFile.read(format, in, "file", ReadOptions.detect(), blocks));
         } catch (HistoryFormatException e) {
             return List.of(String.valueOf(e.getMessage()));
         }

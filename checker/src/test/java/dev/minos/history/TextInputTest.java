@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFileFixture;
 import dev.minos.history.internal.text.Limits;
 import java.io.BufferedInputStream;
@@ -150,8 +151,12 @@ class TextInputTest extends HistoryFileFixture {
         };
         HistoryFormatException e = assertThrows(
                 HistoryFormatException.class,
-                () -> format.read(
-                        new BufferedInputStream(endless), "endless", ReadOptions.detect(), BlockOptions.DEFAULT));
+                () -> HistoryFile.read(
+                        format,
+                        new BufferedInputStream(endless),
+                        "endless",
+                        ReadOptions.detect(),
+                        BlockOptions.DEFAULT));
         assertEquals("endless:" + lineOfValue(format) + ": " + Limits.TOO_LONG, e.getMessage());
     }
 

@@ -162,6 +162,17 @@ class CheckFieldsProperties {
             f,value,start,end;put,a,1,-1;get,a,3,4                                   |                       | ^65.*info=end:-1
             f,value,old,start,end,won;put,a,,1,2;cas,b,a,3,4,false                   | mismatch=won:false    | ^1
             f,value,start,end,id;put,a,1,2,7;put,b,3,4,8;get,a,5,6,9                 |                       | ^1(?!.*--field)
+            f,value,start,end,acked;put,a,1,2,true;put,b,3,4,false;get,a,5,6,true    | ok=acked              | ^0.*indeterminate: 1
+            f,value,start,end,again;put,a,1,2,false;put,b,3,4,true;get,a,5,6,false   |                       | ^1.*hides a real violation
+            f,value,start,end,'a, b';put,a,1,2,false;put,b,3,4,true;get,a,5,6,false  |                       | ^1(?!.*--field)
+            f,value,start,end,server;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x;get,b,7,8,y |                       | ^1(?!.*--field)
+            f,value,start,end,found;put,a,1,2,true;get,a,3,4,true;get,,5,6,false     |                       | ^1(?!.*--field)
+            f,value,start,end,found;put,0,1,2;get,0,3,4,true                         |                       | ^0(?!.*warning)
+            f,value,start,end,name;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x               | key=nmae              | ^65.*"nmae"
+            0\t:invoke\t:write\t1;0\t:ok\t:write\t1;0\t:invoke\t:read\tnil;0\t:fail\t:read\tnil\t:not-found | | ^0(?!.*--field).*found nothing
+            {'process':0,'k':'call','f':'read'};{'process':0,'k':'ret','value':1,'err':'OK'} | invoke=k:call,return=k:ret | ^1
+            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':'nemesis','type':'info','f':'kill'};{'process':1,'type':'invoke','f':'write','value':1,'time':1};{'process':1,'type':'ok','f':'write','value':1,'time':2} | | ^0.*order=time the history is invalid
+            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':0,'type':'invoke','f':'write','value':1,'time':1};{'process':0,'type':'ok','f':'write','value':1,'time':6} | | ^0.*warning.*cannot be checked with --field order=time
             {'f':'append','value':'a','output':'','start':1,'end':2};{'f':'get','output':'a','start':3,'end':4} | | ^0
             {:process 0 :type :invoke :f :write :value 1 :time 1};{:process 0 :type :ok :f :write :time 2};{:process 1 :type :invoke :f :read :time 2};{:process 1 :type :ok :f :read :time 3} | order=time | ^0
             {:process 0 :type :invoke :f :txn :value [[:append 1 1]]};{:process 0 :type :ok :f :txn :value [[:append 1 1]]};{:process :last :type :invoke :f :txn :value [[:r 1 nil]]};{:process :last :type :ok :f :txn :value [[:r 1 [2]]]} | | ^0.*warning.*"last".*invalid

@@ -109,7 +109,11 @@ class CheckFormatsProperties {
         for (Layout layout : Layout.values()) {
             for (Spelling spelling : Spelling.values()) {
                 String text = layout.text(operations, spelling);
-                assertEquals(expected, check(text), text);
+                boolean takesFields = layout != Layout.TEXT && layout != Layout.LOG;
+                assertEquals(
+                        takesFields ? expected : expected.replaceAll(", or use --field '[^']*'", ""),
+                        check(text),
+                        text);
             }
         }
     }

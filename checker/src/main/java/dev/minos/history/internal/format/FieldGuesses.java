@@ -22,9 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Guesses from their contents what the fields of a file mean, as rules of {@code --field}. A record is known by its position
  * in the sample. One thread, one file.
  */
-public final class FieldGuesses {
+final class FieldGuesses {
     private static final int MOST_WORDS = 8;
     private static final String UPDATES = "write|append|add|enqueue|txn";
+    /** Taking the node for a key or an outcome would excuse a split brain. */
+    private static final String NODES = "(?i)(.*\\.)?((server|replica|host|endpoint|peer)(_?id)?|node_?id)";
 
     private final List<Map<String, String>> records;
     private final List<Integer> all;
@@ -38,12 +40,13 @@ public final class FieldGuesses {
     private final Map<Integer, Integer> invocations = new HashMap<>();
     private String invoke = "";
 
-    public FieldGuesses(FieldSample sample) {
+    FieldGuesses(FieldSample sample) {
         records = sample.records;
         all = IntStream.range(0, records.size()).boxed().toList();
         free = new ArrayList<>(records.stream()
                 .flatMap(record -> record.keySet().stream())
                 .distinct()
+                .filter(field -> FieldRule.isPrintable(field) && !field.contains(":") && !field.matches(NODES))
                 .limit(FieldSample.MOST_FIELDS)
                 .toList());
         take(
@@ -95,20 +98,22 @@ public final class FieldGuesses {
             marks.add("absent=" + result + ":");
         }
         renames();
+        layout.removeIf(rule -> !FieldRule.isPrintable(rule));
     }
 
     /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
-    public List<String> layout() {
+    List<String> layout() {
         return layout;
     }
 
     /** The rules for fields that vary with the outcome. The likeliest rule of a field comes first. */
-    public List<String> marks() {
+    List<String> marks() {
         return marks;
     }
 
     /** The rule for a top-level field of unknown name whose contents are all functions; null if there is none. */
-    public @Nullable String certain() {
+    @Nullable
+    String certain() {
         String rule = "f=" + field("f");
         return layout.contains(rule)
                         && !rule.contains(".")
@@ -308,9 +313,14 @@ public final class FieldGuesses {
             // A field that every write fills with something else, such as an id, holds no results.
             take(
                     "output",
-                    field -> writes.stream()
-                                    .allMatch(r -> cell(r, field).matches(".*[1-9].*")
-                                            && !cell(r, field).equals(get(r, "value")))
+                    field -> writes.stream().allMatch(r -> cell(r, field).matches(".*[1-9].*"))
+                                    && 2
+                                                    * where(
+                                                                    writes,
+                                                                    r -> cell(r, field)
+                                                                            .equals(get(r, "value")))
+                                                            .size()
+                                            <= writes.size()
                             ? 0
                             : where(reads, r -> written.contains(cell(r, field)))
                                     .size());
@@ -345,6 +355,12 @@ public final class FieldGuesses {
             Outcome named = outcome(field.substring(field.lastIndexOf('.') + 1));
             if (named == Outcome.INFO || named == Outcome.FAIL) {
                 marks.addAll(set.isEmpty() ? List.of() : List.of(Header.plain(named.name()) + "=" + field));
+            } else if (field.matches("(?i).*(found|exists?|present|missing|absent)")) {
+                // Taking such a flag for a timeout would excuse a lost key.
+                boolean isNegative = field.matches("(?i).*(not.*|missing|absent)");
+                if (has(isNegative ? set : unset, "read|dequeue")) {
+                    marks.add("absent=" + field + (isNegative ? "" : ":false"));
+                }
             } else if (!words.isEmpty()) {
                 if (has(unset, "cas")
                         && (has(set, "cas") || set.isEmpty())
@@ -364,7 +380,7 @@ public final class FieldGuesses {
                                         .size()
                         >= completed.size()) {
             words.stream()
-                    .filter(word -> !usual.contains(word) && !word.contains(","))
+                    .filter(word -> !usual.contains(word) && FieldRule.isPrintable(word))
                     .forEach(word -> marks.add(meaningOfWord(
                                     where(completed, r -> cell(r, field).equals(word)), word) + "=" + field + ":"
                             + word));

@@ -29,6 +29,10 @@ public final class FieldMapping {
     private final Map<List<String>, Header> headers = new HashMap<>();
     private final Map<String, Long> processes = new LinkedHashMap<>();
     private final Map<String, String> openFunctions = new HashMap<>();
+    /** Whether an {@code ok} rule names a field that has no other meaning, so that success is no longer the default. */
+    private boolean needsOk;
+
+    private int notOk;
     private @Nullable Boolean ofRows;
 
     /** An observer receives the records in place of the reader. */
@@ -37,6 +41,13 @@ public final class FieldMapping {
             this.rules.add(FieldRule.parse(rule));
         }
         this.observer = observer;
+        for (FieldRule ok : this.rules) {
+            needsOk |= ok.meaning().equals("ok")
+                    && Header.columnOf(ok.field()) == null
+                    && this.rules.stream()
+                            .allMatch(rule ->
+                                    !rule.field().equals(ok.field()) || FieldRule.OUTCOMES.contains(rule.meaning()));
+        }
     }
 
     /** Whether the records stay as they are, so that a reader may take its fast path. */
@@ -140,7 +151,12 @@ public final class FieldMapping {
 
     private void markRow(Map<String, @Nullable Object> row, Header header, String outcome) {
         String stated = header.name(Column.OUTCOME);
-        boolean hasError = !outcome.isEmpty() && new Row(0, header(row), new ArrayList<>(row.values())).error() != null;
+        boolean hasError = (needsOk || !outcome.isEmpty())
+                && new Row(0, header(row), new ArrayList<>(row.values())).error() != null;
+        if (needsOk && outcome.isEmpty() && !hasError && row.get(stated) == null) {
+            notOk++;
+            row.put(stated, "info");
+        }
         if (outcome.isEmpty() || isOverruled(outcome, row, stated, hasError ? header.name(Column.ERROR) : null)) {
             return;
         }
@@ -196,13 +212,16 @@ public final class FieldMapping {
         if (output != null && (RowHistory.QUERIES.contains(f) || !output.equals("")) && !f.equals(Operation.WRITE)) {
             event.put("value", output);
         }
-        boolean hasError = FieldRule.isSet(event.get("error")) || FieldRule.isSet(event.get("err"));
+        boolean hasError =
+                Row.isError(FieldRule.text(event.get("error"))) || Row.isError(FieldRule.text(event.get("err")));
         String outcome = outcome(words, f);
         if (stated != null) {
             var known = OutcomeWords.of(Header.plain(FieldRule.text(stated)));
             event.put("type", known == null ? stated : known.name());
         } else if (words.contains("return")) {
-            event.put("type", hasError ? "info" : "ok");
+            boolean lacksOk = needsOk && outcome.isEmpty();
+            notOk += lacksOk ? 1 : 0;
+            event.put("type", hasError || lacksOk ? "info" : "ok");
         }
         switch (isOverruled(outcome, event, "type", hasError ? "error" : null) ? "" : outcome) {
             case "" -> {}
@@ -215,16 +234,21 @@ public final class FieldMapping {
         }
     }
 
-    /** Notes what became of the rules. A misspelled flag would be false in every record, so it is refused. */
+    /** Notes what became of the rules. A misspelled flag would be false in every record, and a misspelled key would merge all keys. */
     public void finish(HistoryDraft to) {
+        boolean hasKeys = has("key")
+                && rules.stream().anyMatch(rule -> rule.meaning().equals("key") && seen.contains(rule.field()));
         for (FieldRule rule : rules) {
             String missing = "--field names \"" + BadInput.brief(rule.field()) + "\", which is not in the file";
             if (seen.add(rule.field())) {
-                if (!rule.renames() && rule.holds(null)) {
+                if (rule.renames() ? rule.meaning().equals("key") && !hasKeys : rule.holds(null)) {
                     throw new BadInput(1, missing);
                 }
                 to.note(missing);
             }
+        }
+        if (notOk > 0) {
+            to.note("operations to which --field gives no outcome are indeterminate: " + notOk);
         }
         if (!processes.isEmpty()) {
             to.note("named processes are numbered from " + FIRST_NAMED_PROCESS + ": "

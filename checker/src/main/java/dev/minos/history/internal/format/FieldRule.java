@@ -35,6 +35,11 @@ public record FieldRule(
         return new FieldRule(meaning, source[0], source.length == 2 ? source[1] : isWord ? "true" : null);
     }
 
+    /** Whether a rule with this field or content survives being printed and pasted. */
+    public static boolean isPrintable(String part) {
+        return part.matches("[^,\\p{Cc}]{1,100}");
+    }
+
     /** The option that states these rules, quoted for a shell. */
     public static String option(List<String> rules) {
         String all = String.join(",", rules);

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first records of a file as flat text, and later ones of a new shape, such as a rare timeout. One thread. */
-public final class FieldSample implements Consumer<Map<String, @Nullable Object>> {
+final class FieldSample implements Consumer<Map<String, @Nullable Object>> {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
     private static final int MOST_READ = 200_000;

@@ -18,7 +18,15 @@ final class TimeOrder {
     private final List<Timed> events = new ArrayList<>();
 
     void add(Raw raw) {
-        if (raw.time == null) {
+        if (raw.time == null && FieldRule.text(raw.process).equals("nemesis")) {
+            events.add(new Timed(
+                    events.isEmpty()
+                            ? BigDecimal.ZERO
+                            : events.get(events.size() - 1).time(),
+                    true,
+                    raw));
+            return;
+        } else if (raw.time == null) {
             throw new IllegalArgumentException("the event has no time, so it cannot be ordered");
         }
         Number time =

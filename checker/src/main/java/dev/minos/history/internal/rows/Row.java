@@ -45,11 +45,16 @@ public record Row(long line, Header header, List<@Nullable Object> cells) {
     public @Nullable String error() {
         for (int at : header.errors) {
             String text = at < cells.size() ? String.valueOf(cells.get(at)).strip() : "";
-            if (!NO_ERROR.matcher(text).matches()) {
+            if (isError(text)) {
                 return text;
             }
         }
         return null;
+    }
+
+    /** Whether this content of an error field reports an error. */
+    public static boolean isError(String text) {
+        return !NO_ERROR.matcher(text).matches();
     }
 
     public boolean isAppend() {

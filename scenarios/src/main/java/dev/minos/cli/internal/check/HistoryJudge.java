@@ -25,6 +25,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.format.FieldRule;
+import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
@@ -150,7 +151,7 @@ public record HistoryJudge(
     }
 
     /** Jepsen's tests add fields and fail reads freely, so only the other formats get notes about that. */
-    private static boolean isHomeMade(Format format) {
+    static boolean isHomeMade(Format format) {
         return format == Format.JSONL || format == Format.JSON || format == Format.CSV;
     }
 
@@ -203,15 +204,15 @@ public record HistoryJudge(
             throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             List<String> guess = run == null && isHomeMade(format)
-                    ? Histories.guessFields(content, reading, fields).get(0)
+                    ? new HistoryFile(content, reading, fields).guessFields().get(0)
                     : List.of();
             throw guess.isEmpty() ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
         List<String> notes = new ArrayList<>(history.notes());
         if (run == null) {
-            UnusedInput unused = new UnusedInput(this, content, history);
+            UnusedInput unused = new UnusedInput(this, content, format, history);
             found = new Results(found.model(), found.keys(), unused.warn(found.modes()), found.notes());
-            notes.addAll(isHomeMade(format) ? unused.notes() : unused.skipped());
+            notes.addAll(unused.notes());
         }
         List<ModeResult> results =
                 found.modes().stream().map(JudgedMode::result).toList();
@@ -351,7 +352,7 @@ public record HistoryJudge(
     }
 
     Format format(Path file) throws IOException {
-        return reading.format() == null ? Histories.closestFormat(file) : reading.format();
+        return new HistoryFile(file, reading, fields).format();
     }
 
     /** The options with the model for this history. */
@@ -412,9 +413,7 @@ public record HistoryJudge(
             String tooShort = TimeScale.tooShort(history, maxStaleness);
             decided = tooShort == null ? decided : CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
         }
-        IntPredicate doubted =
-                run == null && isHomeMade(chosen.format()) ? IgnoredFailures.failuresOfReadsOnly(history) : op -> false;
-        for (String warning : warnings(history, fitting, doubted, decided.validity())) {
+        for (String warning : warnings(history, fitting, run == null ? chosen.format() : null, decided.validity())) {
             decided = decided.withWarning(warning);
         }
         String level = maxStaleness == null ? null : "fresh within " + Durations.text(maxStaleness);
@@ -425,13 +424,16 @@ public record HistoryJudge(
         return new JudgedMode(result, check, invariant ? null : history, vacuous, hints);
     }
 
-    /** What the check ignored or assumed, if that could change its result. */
-    private List<String> warnings(History history, CheckOptions fitting, IntPredicate doubted, Validity validity) {
+    /** What the check ignored or assumed, if that could change its result. The format is null for a run. */
+    private List<String> warnings(History history, CheckOptions fitting, @Nullable Format format, Validity validity) {
         List<String> warnings = new ArrayList<>();
         if (validity == Validity.VALID && depth != Depth.TRIAL) {
             warnings.addAll(Linearizability.warnings(history, fitting));
+            IntPredicate doubted =
+                    format != null && isHomeMade(format) ? IgnoredFailures.failuresOfReadsOnly(history) : op -> false;
+            boolean takesFields = format != null && HistoryFile.hasNamedFields(format);
             warnings.addAll(IgnoredFailures.warnings(
-                    history, fitting, doubted, (other, brief) -> decide(other, brief, done -> {})));
+                    history, fitting, doubted, takesFields, (other, brief) -> decide(other, brief, done -> {})));
         }
         if (validity != Validity.UNKNOWN && maxStaleness != null) {
             warnings.addAll(TimeScale.warnings(history));

@@ -3,17 +3,21 @@ package dev.minos.cli.internal.check;
 import dev.minos.checker.Validity;
 import dev.minos.cli.internal.model.IgnoredFailures;
 import dev.minos.history.Event;
-import dev.minos.history.Histories;
+import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.internal.format.FieldRule;
+import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.internal.result.AnomalyText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -26,24 +30,24 @@ final class UnusedInput {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private static final List<String> NAMED = List.of("process=process");
+    private static final List<String> BY_TIME = List.of("order=time");
     private static final String EMPTY = "that an empty string may mean an absent key";
 
     /** Something unused, and the rules of {@code --field} that would use it. */
-    private record Unused(String what, List<String> rules) {
-        String note() {
-            return AnomalyText.plain("the check ignores " + what + "; see --field");
-        }
-    }
+    private record Unused(String what, List<String> rules) {}
 
     private final HistoryJudge judge;
     private final Path file;
+    private final Format format;
     private final History history;
     private final List<Unused> unused = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    /** The results of the trials that were made, by their rules. */
+    private final Map<List<String>, List<Validity>> trials = new HashMap<>();
 
-    UnusedInput(HistoryJudge judge, Path file, History history) throws IOException {
+    UnusedInput(HistoryJudge judge, Path file, Format format, History history) throws IOException {
         this.judge = judge;
         this.file = file;
+        this.format = format;
         this.history = history;
         for (Event event : history.events()) {
             if (event.type().equals("ok") && !event.process().equals("nemesis")) {
@@ -58,14 +62,10 @@ final class UnusedInput {
             unused.add(new Unused(
                     "the times, which contradict the order of the lines (first on line " + history.firstLineOutOfOrder()
                             + ")",
-                    List.of("order=time")));
+                    BY_TIME));
         }
-        if (history.hasIgnoredFields() && history.size() > MAX_OPERATIONS) {
-            notes.add(
-                    "the history is too long to try whether its ignored fields would change the verdict; see --field");
-        } else if (history.hasIgnoredFields()) {
-            for (List<String> rules : Histories.guessFields(file, judge.reading(), judge.fields())) {
-
+        if (history.hasIgnoredFields() && history.size() <= MAX_OPERATIONS) {
+            for (List<String> rules : new HistoryFile(file, judge.reading(), judge.fields()).guessFields()) {
                 if (!rules.isEmpty() && !rules.equals(NAMED)) {
                     unused.add(new Unused(describe(rules), rules));
                 }
@@ -87,31 +87,65 @@ final class UnusedInput {
         return "".equals(first.content()) ? EMPTY : "how " + names + " varies with the outcome";
     }
 
-    /** Only the note on skipped operations, if there is one. */
-    List<String> skipped() {
-        return unused.isEmpty() || !unused.get(0).rules().equals(NAMED)
-                ? List.of()
-                : List.of(unused.get(0).note());
-    }
-
     /** Call it after {@link #warn}: what has a warning gets no note. */
     List<String> notes() {
+        List<String> notes = new ArrayList<>();
         for (Unused each : unused) {
-            if (!each.what().equals(EMPTY)) {
-                notes.add(each.note());
+            if (isReported(each)) {
+                notes.add(AnomalyText.plain("the check ignores " + each.what() + doubt(each)));
             }
         }
-        notes.addAll(IgnoredFailures.notes(history));
+        if (HistoryJudge.isHomeMade(format)) {
+            if (history.hasIgnoredFields() && history.size() > MAX_OPERATIONS) {
+                notes.add(
+                        "the history is too long to try whether its ignored fields would change the verdict; see --field");
+            }
+            notes.addAll(IgnoredFailures.notes(history));
+        }
         return List.copyOf(new LinkedHashSet<>(notes));
     }
 
-    /** The same results, each with a warning about the fewest unused things that reverse it. */
+    private boolean isReported(Unused each) {
+        return HistoryJudge.isHomeMade(format)
+                ? !each.what().equals(EMPTY)
+                : each.rules().equals(NAMED);
+    }
+
+    /** Says why no trial has shown that the verdict stays; empty if one has, or if the format allows none. */
+    private String doubt(Unused each) {
+        List<Validity> results = trials.get(each.rules());
+        String option = FieldRule.option(each.rules());
+        if (!HistoryFile.hasNamedFields(format)) {
+            return "";
+        } else if (results == null || results.contains(Validity.UNKNOWN)) {
+            return ". The verdict with " + option + " was not determined";
+        }
+        return results.isEmpty() ? ". That may matter, but the file cannot be checked with " + option : "";
+    }
+
+    /** The same results, with warnings about what reverses them and about operations and times that could not be tried. */
     List<JudgedMode> warn(List<JudgedMode> modes) {
-        if (unused.isEmpty() || history.size() > MAX_OPERATIONS) {
+        if (unused.isEmpty()) {
             return modes;
         }
-        List<Unused> tried = List.copyOf(unused.subList(0, Math.min(unused.size(), MOST_COMBINED)));
         List<JudgedMode> warned = new ArrayList<>(modes);
+        if (history.size() <= MAX_OPERATIONS) {
+            warnOfReversals(warned);
+        }
+        for (Unused each : List.copyOf(unused)) {
+            if (List.of(NAMED, BY_TIME).contains(each.rules())
+                    && isReported(each)
+                    && !doubt(each).isEmpty()) {
+                warned.replaceAll(mode -> warned(mode, each.what() + doubt(each)));
+                unused.remove(each);
+            }
+        }
+        return warned;
+    }
+
+    /** Gives each result a warning about the fewest unused things that reverse it. */
+    private void warnOfReversals(List<JudgedMode> modes) {
+        List<Unused> tried = List.copyOf(unused.subList(0, Math.min(unused.size(), MOST_COMBINED)));
         List<JudgedMode> open =
                 new ArrayList<>(modes.stream().filter(mode -> !mode.unknown()).toList());
         long deadline = System.nanoTime()
@@ -134,35 +168,40 @@ final class UnusedInput {
                     .flatMap(each -> each.rules().stream())
                     .distinct()
                     .toList();
-            if (rules.get(0).startsWith("info=") && open.stream().noneMatch(JudgedMode::violated)) {
-                continue; // Less certainty cannot convict.
-            }
-            for (JudgedMode other : judge.trial(file, rules, Duration.ofNanos(left))) {
+            // Less certainty cannot convict.
+            boolean staysValid =
+                    rules.get(0).startsWith("info=") && open.stream().noneMatch(JudgedMode::violated);
+            List<JudgedMode> results = staysValid ? open : judge.trial(file, rules, Duration.ofNanos(left));
+            trials.put(
+                    rules,
+                    results.stream().map(other -> other.check().validity()).toList());
+            for (JudgedMode other : results) {
                 for (JudgedMode mode : List.copyOf(open)) {
                     if (mode.result().mode().equals(other.result().mode())
                             && other.check().validity() == (mode.violated() ? Validity.VALID : Validity.INVALID)) {
-                        String warning = "the check ignores "
-                                + String.join(
-                                        ", and ",
-                                        used.stream()
-                                                .map(Unused::what)
-                                                .distinct()
-                                                .toList()) + ". With " + FieldRule.option(rules) + " the history is "
-                                + (other.violated() ? "invalid" : "valid");
-                        warned.set(
+                        String what = used.stream().map(Unused::what).distinct().collect(Collectors.joining(", and "));
+                        String verdict = other.violated()
+                                ? "invalid"
+                                : "valid, but if that guess is wrong, it hides a real violation";
+                        modes.set(
                                 modes.indexOf(mode),
-                                new JudgedMode(
-                                        mode.result(),
-                                        mode.check().withWarning(warning),
-                                        mode.history(),
-                                        mode.vacuity(),
-                                        mode.hints()));
+                                warned(
+                                        mode,
+                                        what + ". With " + FieldRule.option(rules) + " the history is " + verdict));
                         open.remove(mode);
-                        unused.removeIf(each -> warning.contains(each.what()));
+                        unused.removeIf(each -> what.contains(each.what()));
                     }
                 }
             }
         }
-        return warned;
+    }
+
+    private static JudgedMode warned(JudgedMode mode, String ignored) {
+        return new JudgedMode(
+                mode.result(),
+                mode.check().withWarning("the check ignores " + ignored),
+                mode.history(),
+                mode.vacuity(),
+                mode.hints());
     }
 }

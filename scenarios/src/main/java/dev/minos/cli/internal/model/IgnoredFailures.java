@@ -30,6 +30,9 @@ public final class IgnoredFailures {
     private static final Pattern DIFFERENT = Pattern.compile("(?i)mismatch|precondition|(cas|compare).?fail");
     private static final Pattern FAULT = Pattern.compile(
             "(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum|^HTTP 5");
+    /** A rule would take these errors for flags, or spell them differently. */
+    private static final String NO_PLAIN_TEXT = "true|false|\\s*|[\\[{](?!:).*";
+
     private static final int MAX_OPERATIONS = 100_000;
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -75,11 +78,13 @@ public final class IgnoredFailures {
      * At most one warning for a history that passed {@code check} with these options.
      *
      * @param others the failures to try besides those whose error says what they saw
+     * @param takesFields whether {@code --field} applies to the file
      */
     public static List<String> warnings(
             History history,
             CheckOptions options,
             IntPredicate others,
+            boolean takesFields,
             BiFunction<History, CheckOptions, CheckResult> check) {
         boolean mayBeAbsent =
                 Models.register(options.model()) || options.model().name().equals("kv-append");
@@ -105,7 +110,7 @@ public final class IgnoredFailures {
                         .map(op -> all.get(op.process()))
                         .reduce((first, last) -> last)
                         .orElse(all.get(suspects[0]));
-                return List.of(warning(shown, "is"));
+                return List.of(warning(shown, "is", takesFields));
             } else if (verdict instanceof Verdict.Linearizable) {
                 return List.of();
             }
@@ -114,7 +119,7 @@ public final class IgnoredFailures {
         return IntStream.of(suspects)
                 .filter(op -> !history.f(op).equals(Operation.CAS))
                 .limit(1)
-                .mapToObj(op -> warning(history.operation(op), "may be"))
+                .mapToObj(op -> warning(history.operation(op), "may be", takesFields))
                 .toList();
     }
 
@@ -139,7 +144,7 @@ public final class IgnoredFailures {
         };
     }
 
-    private static String warning(Operation failed, String verb) {
+    private static String warning(Operation failed, String verb, boolean takesFields) {
         String error = failed.error();
         String consequence = switch (failed.f()) {
             case Operation.CAS ->
@@ -149,9 +154,12 @@ public final class IgnoredFailures {
                                 : "record them as :fail with the error mismatch");
             case Operation.READ ->
                 "found nothing, the history " + verb + " invalid; record them as :ok with nil"
-                        + (error == null || error.contains(",")
+                        + (!takesFields
+                                        || error == null
+                                        || !FieldRule.isPrintable(error)
+                                        || error.matches(NO_PLAIN_TEXT)
                                 ? ""
-                                : ", or use " + FieldRule.option(List.of("absent=error:" + error)));
+                                : ", or use " + FieldRule.option(List.of("absent=error:" + error.strip())));
             default ->
                 "found the queue empty, the history " + verb + " invalid; record them as :ok with nil, or"
                         + " look for lost elements with --model total-queue";

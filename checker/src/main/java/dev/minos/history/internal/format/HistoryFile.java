@@ -1,0 +1,173 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.Format;
+import dev.minos.history.HistoryFormatException;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.rows.CsvTable;
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.text.TextInput;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/** Reads a file with the reader of its format and the rules of {@code --field}, and guesses the rules that are missing. */
+public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
+    /** A field that holds only names of functions is used at once; any other guess is left to the user. */
+    public HistoryDraft read(LongConsumer bytesRead) throws IOException {
+        try {
+            return parse(new FieldMapping(fields, null), bytesRead);
+        } catch (HistoryFormatException refusal) {
+            if (!Files.isRegularFile(file)) {
+                throw refusal;
+            }
+            FieldGuesses guesses = sample();
+            String certain = guesses.certain();
+            if (certain == null || fields.contains(certain)) {
+                String problem = String.valueOf(refusal.getMessage())
+                        .substring((refusal.file() + ":" + refusal.line() + ": ").length());
+                throw new HistoryFormatException(
+                        refusal.file(), refusal.line(), problem + FieldRule.advice(guesses.layout()));
+            }
+            HistoryDraft draft = with(certain).read(bytesRead);
+            draft.note("the functions are taken from \"" + BadInput.brief(certain.substring("f=".length())) + '"');
+            return draft;
+        }
+    }
+
+    /**
+     * Guesses what the other fields mean. The first group of rules, which may be empty, says where the parts of an operation
+     * are. Each other group is one reading of a field that varies with the outcome.
+     */
+    public List<List<String>> guessFields() throws IOException {
+        FieldGuesses first = sample();
+        String certain = first.certain();
+        FieldGuesses guesses = certain == null ? first : with(certain).sample();
+        return Stream.concat(
+                        Stream.of(guesses.layout()), guesses.marks().stream().map(mark -> List.of(mark)))
+                .toList();
+    }
+
+    /** A file in no known format gets the one in which rules for its fields would read it. */
+    public Format format() throws IOException {
+        return options.format() == null ? detect(file).closestFormat() : options.format();
+    }
+
+    /** Whether {@code --field} applies to the format. */
+    public static boolean hasNamedFields(Format format) {
+        return format != Format.JEPSEN_TXT && format != Format.JEPSEN_LOG && format != Format.PLUME;
+    }
+
+    private HistoryFile with(String rule) {
+        return new HistoryFile(
+                file, options, Stream.concat(fields.stream(), Stream.of(rule)).toList());
+    }
+
+    private FieldGuesses sample() throws IOException {
+        FieldSample sample = new FieldSample();
+        try {
+            parse(new FieldMapping(fields, sample), bytes -> {});
+        } catch (HistoryFormatException | IllegalArgumentException stopped) {
+            // The records up to here are sample enough.
+        }
+        return new FieldGuesses(sample);
+    }
+
+    private HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
+        ReadOptions.Keys keys = options.forFile(file).keys();
+        try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
+            FormatDetection content = new FormatDetection(TextInput.sample(in));
+            Format format = options.format() == null ? content.format() : options.format();
+            BlockOptions blocks = BlockOptions.DEFAULT;
+            if (!mapping.isIdentity()) {
+                blocks = new BlockOptions(blocks.blockBytes(), false);
+                format = format == Format.JSONL ? Format.JSON : format == null ? content.closestFormat() : format;
+            }
+            if (format == null) {
+                throw new HistoryFormatException(file.toString(), 1, content.problem());
+            }
+            if (format == Format.JSONL && keys == ReadOptions.Keys.INDEPENDENT && content.hasKeysInValues()) {
+                format = Format.JSON;
+            }
+            return read(format, in, file.toString(), options.forFile(file), blocks, mapping);
+        } catch (ZipException | EOFException e) {
+            throw damaged(file, e);
+        }
+    }
+
+    /**
+     * Reads a history of the format to its end.
+     *
+     * @param file its name in error messages
+     * @throws HistoryFormatException naming file, line and what was expected there
+     */
+    public static HistoryDraft read(
+            Format format, BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
+            throws IOException {
+        return read(format, in, file, reading, blocks, new FieldMapping(List.of(), null));
+    }
+
+    private static HistoryDraft read(
+            Format format,
+            BufferedInputStream in,
+            String file,
+            ReadOptions reading,
+            BlockOptions blocks,
+            FieldMapping mapping)
+            throws IOException {
+        if (!mapping.isIdentity() && !hasNamedFields(format)) {
+            throw new IllegalArgumentException(
+                    "--field does not apply to " + format.label() + ", whose fields have no names");
+        }
+        try {
+            HistoryDraft draft = switch (format) {
+                case JSONL -> new JsonlReader(in, file, reading, blocks).read();
+                case PORCUPINE_KV ->
+                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.PORCUPINE, blocks, mapping).read();
+                case JEPSEN_EDN ->
+                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.JEPSEN, blocks, mapping).read();
+                case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, reading, format, blocks).read();
+                case JSON -> new JsonHistoryReader(in, reading, blocks, mapping).read();
+                case CSV ->
+                    RowHistory.of(
+                            CsvTable.read(in, mapping.isIdentity() ? null : mapping::apply),
+                            RowHistory.Cells.CSV,
+                            reading);
+                case PLUME -> new PlumeReader(in, blocks).read();
+            };
+            if (format == Format.PORCUPINE_KV
+                    || format == Format.JEPSEN_EDN
+                    || format == Format.JEPSEN_TXT
+                    || format == Format.JEPSEN_LOG) {
+                draft.values.markAsEdn();
+                draft.keys.markAsEdn();
+            }
+            mapping.finish(draft);
+            return draft;
+        } catch (BadInput e) {
+            throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    public static FormatDetection detect(Path file) throws IOException {
+        try (BufferedInputStream in = TextInput.open(file)) {
+            return new FormatDetection(TextInput.sample(in));
+        } catch (ZipException | EOFException e) {
+            throw damaged(file, e);
+        }
+    }
+
+    /** {@link GZIPInputStream} tells of data cut short by the end of the file, with or without a word. */
+    private static HistoryFormatException damaged(Path file, IOException e) {
+        String how = e instanceof EOFException ? "it ends too early" : "its data is corrupt";
+        return new HistoryFormatException(file.toString(), 1, "a damaged gzip file: " + how);
+    }
+}
