@@ -62,6 +62,26 @@ final class AddressChangeIT {
         }
     }
 
+    /** The later permutations return some members to addresses that they have left. */
+    @Test
+    @TakesLong
+    void membersTradeAddresses() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3, "--groups=2")) {
+            List<TestNode> nodes = cluster.ids().stream().map(cluster::node).toList();
+            List<String> raft = nodes.stream().map(node -> node.raft).toList();
+            List<String> http = nodes.stream().map(node -> node.http).toList();
+            assertAllServe(cluster);
+            for (int[] places : new int[][] {{1, 2, 0}, {1, 0, 2}, {0, 1, 2}}) {
+                cluster.stop(cluster.ids());
+                for (int i = 0; i < places.length; i++) {
+                    nodes.get(i).raft = raft.get(places[i]);
+                    nodes.get(i).http = http.get(places[i]);
+                }
+                assertAllServe(cluster.start());
+            }
+        }
+    }
+
     @Test
     @TakesLong
     void anAddressAtWhichTheMemberDoesNotRespondIsRefused() throws Exception {

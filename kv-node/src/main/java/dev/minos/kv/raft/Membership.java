@@ -8,6 +8,7 @@ import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.MemberCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -116,7 +117,8 @@ public final class Membership {
                 .filter(member -> member.getAddress().equals(added.getAddress())
                         && !member.getId().equals(added.getId()))
                 .findFirst();
-        if (there.isPresent()) {
+        // Members that trade addresses are recorded one at a time, so two of them share an address meanwhile.
+        if (there.isPresent() && (known.isEmpty() || runsAt(there.get(), peer.raft()))) {
             return refused("member " + there.get().getId() + " already uses the address " + added.getAddress()
                     + "; remove it first");
         }
@@ -152,12 +154,7 @@ public final class Membership {
             return timed(change(current, current));
         }
         boolean isAlone = members().all().count() == 1 && joins.addresses().isMoving();
-        if (!isAlone
-                && !joins.identity()
-                        .runsAt(
-                                to.getId().toString(),
-                                Peer.address(joins.addresses().raft(to)),
-                                joins.tls())) {
+        if (!isAlone && !runsAt(to, Peer.address(joins.addresses().raft(to)))) {
             return refused("member " + from.getId() + " already exists at " + from.getAddress()
                     + ", and does not respond with its data at "
                     + joins.addresses().raft(to)
@@ -165,6 +162,10 @@ public final class Membership {
         }
         Conf current = members();
         return timed(change(current, current.replacing(to)));
+    }
+
+    private boolean runsAt(RaftPeer member, InetSocketAddress address) {
+        return joins.identity().runsAt(member.getId().toString(), address, joins.tls());
     }
 
     private @Nullable Join runningJoin() {
