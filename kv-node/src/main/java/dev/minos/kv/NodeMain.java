@@ -258,10 +258,12 @@ public final class NodeMain implements Callable<Integer> {
                 })
                 .setExecutionExceptionHandler((e, line, result) -> {
                     line.getErr().println(e.getMessage() == null ? e.toString() : e.getMessage());
-                    return e instanceof KvNode.StartException start
-                            ? start.code().number()
-                            : ExitCode.BROKEN.number();
+                    return exitCode(e).number();
                 });
+    }
+
+    private static ExitCode exitCode(Throwable failure) {
+        return failure instanceof KvNode.StartException start ? start.code() : ExitCode.BROKEN;
     }
 
     @Override
@@ -277,8 +279,13 @@ public final class NodeMain implements Callable<Integer> {
         String scheme = settings.security().tls() == null ? "http" : "https";
         System.out.println("ready " + scheme + "://" + Peer.hostAndPort(node.http()));
         System.out.flush();
-        node.join();
-        new CountDownLatch(1).await();
+        try {
+            node.join();
+            new CountDownLatch(1).await();
+        } catch (Throwable failure) {
+            process.failsWith(exitCode(failure));
+            throw failure;
+        }
         return ExitCode.OK.number();
     }
 

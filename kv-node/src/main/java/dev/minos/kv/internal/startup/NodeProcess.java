@@ -57,6 +57,13 @@ public final class NodeProcess implements Ending {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "minos-stop"));
     }
 
+    /** Keeps the exit code of a failure even if stopping takes too long. A stop that began earlier keeps its own. */
+    public void failsWith(ExitCode code) {
+        if (!stopping) {
+            requested = code;
+        }
+    }
+
     /** The data on disk needs no clean shutdown, so a broken node halts before it can give a wrong response. */
     @Override
     public void broken(String why) {
