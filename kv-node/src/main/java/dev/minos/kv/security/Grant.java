@@ -36,12 +36,17 @@ public record Grant(String name, Set<Scope> scopes, List<byte[]> prefixes) {
         return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
+    private boolean includes(Grant other) {
+        return other.scopes.stream().allMatch(this::allows)
+                && (other.prefixes.isEmpty()
+                        ? prefixes.isEmpty()
+                        : other.prefixes.stream().allMatch(this::covers));
+    }
+
+    /** Grants of one name are equal if they allow the same, however their scopes and prefixes are listed. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Grant grant
-                && name.equals(grant.name)
-                && scopes.equals(grant.scopes)
-                && Arrays.deepEquals(prefixes.toArray(), grant.prefixes.toArray());
+        return other instanceof Grant grant && name.equals(grant.name) && includes(grant) && grant.includes(this);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class TokenFile {
             throw new IllegalArgumentException("--tokens " + file + " cannot be read: " + e, e);
         }
         List<Line> lines = new ArrayList<>();
-        Map<String, List<String>> rightsByName = new HashMap<>();
+        Map<String, Grant> grantsByName = new HashMap<>();
         Set<String> hashes = new HashSet<>();
         for (int i = 0; i < texts.size(); i++) {
             String text = BLANK_ENDS.matcher(texts.get(i)).replaceAll("");
@@ -52,9 +52,8 @@ final class TokenFile {
             String at = file + ":" + (i + 1) + ": ";
             String[] words = text.split("\\s+", -1);
             Line line = line(at, words);
-            List<String> rights = List.of(words).subList(2, words.length);
             // Tokens of one name share its leases, so different rights would be two owners mixed up.
-            if (!rightsByName.computeIfAbsent(words[0], name -> rights).equals(rights)) {
+            if (!grantsByName.computeIfAbsent(words[0], name -> line.grant()).equals(line.grant())) {
                 throw new IllegalArgumentException(at + "the name "
                         + line.grant().name() + " is already used on an earlier line, with other scopes or prefixes");
             }

@@ -61,6 +61,13 @@ final class TokenFileTest {
         assertEquals("", out.toString());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"write,read a/,b/", "WRITE a/,b/", "read,write b/,a/", "read,write a%2F,b/,b/,a/x"})
+    void theSameRightsMayBeWrittenDifferently(String rights) throws IOException {
+        List<TokenFile.Line> lines = read("app " + HASH + " read,write a/,b/\napp " + "cd".repeat(32) + " " + rights);
+        assertEquals(lines.get(0).grant(), lines.get(1).grant());
+    }
+
     @Test
     void oneTokenHasOneGrant() {
         assertLine2IsRefused("app " + HASH + " read a/\nother " + HASH + " write\n");
@@ -76,7 +83,8 @@ final class TokenFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"write a/", "read", "read b/", "read a/,b/"})
+    @ValueSource(
+            strings = {"write a/", "read", "read b/", "read a/,b/", "read a", "read a/x", "none a/", "read,admin a/"})
     void aNameMayHaveSeveralTokensWithTheSameRights(String otherRights) throws IOException {
         String both = "app " + HASH + " read a/\napp " + "cd".repeat(32) + " ";
         assertEquals(2, read(both + "read  a/").size());
