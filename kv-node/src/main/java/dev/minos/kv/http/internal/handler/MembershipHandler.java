@@ -9,6 +9,7 @@ import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.Removal;
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.Membership;
@@ -203,7 +204,9 @@ record MembershipHandler(
                         return CompletableFuture.<Void>failedFuture(failure);
                     }
                     return CompletableFuture.runAsync(
-                                    () -> {}, CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS))
+                                    () -> {},
+                                    CompletableFuture.delayedExecutor(
+                                            PAUSE_MILLIS, TimeUnit.MILLISECONDS, Daemons.BLOCKING))
                             .thenCompose(waited -> changeWhoeverLeads(group, change, deadline));
                 })
                 .thenCompose(next -> next);

@@ -64,9 +64,9 @@ public final class HeavyWrites {
         long deadline = System.nanoTime() + longestWait.toNanos();
         if (command instanceof Command.Expire) {
             // One is in flight at a time, and it must not fall behind the writes that feed it.
-            return CompletableFuture.supplyAsync(
-                            propose, CompletableFuture.delayedExecutor(machine.restNanos(), TimeUnit.NANOSECONDS))
-                    .thenCompose(proposed -> proposed);
+            return on(
+                    CompletableFuture.delayedExecutor(machine.restNanos(), TimeUnit.NANOSECONDS, Daemons.BLOCKING),
+                    propose);
         }
         int cost;
         try {

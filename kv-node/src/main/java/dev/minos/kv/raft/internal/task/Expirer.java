@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.task;
 
+import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.store.Change;
@@ -96,7 +97,7 @@ public final class Expirer extends Chore {
         return commands.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.allOf(commands.stream().map(group::write).toArray(CompletableFuture<?>[]::new))
-                        .thenComposeAsync(done -> expire(group, tenure, nowMillis));
+                        .thenComposeAsync(done -> expire(group, tenure, nowMillis), Daemons.BLOCKING);
     }
 
     /** What a leader since that moment proposes next; nothing if nothing is due. */
