@@ -1,6 +1,7 @@
 package dev.minos.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -16,6 +17,7 @@ import dev.minos.kv.store.internal.txn.Transaction.Kind;
 import dev.minos.kv.store.internal.txn.Transaction.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -172,6 +174,31 @@ final class StoreWorkTest {
         assertNull(store.eventsAfter(start, 100));
         assertEquals(List.of("q/2"), watch(store.skipUnrelated(start, bytes("q/")), "q/"));
         assertEquals(start, store.skipUnrelated(start, bytes("p/7")));
+    }
+
+    @Test
+    void theCheckOfALeaseSkipsTheKeysOfEachPrefix() {
+        long lease = apply(new Command.GrantLease(1000, 1, "", 0, 1, null)).index();
+        long next = apply(new Command.GrantLease(1000, 1, "", 0, 1, null)).index();
+        write(new Change(bytes("other"), new byte[0], 0, next));
+        writeMany(1000, i -> new Change(bytes("a/" + i), new byte[0], 0, lease));
+        List<byte[]> names =
+                List.of(bytes("a/"), bytes("a"), bytes("a0"), new byte[] {'b', -1}, bytes("c"), new byte[] {-1});
+        writeMany(names.size(), i -> new Change(names.get(i), new byte[0], 0, lease));
+
+        for (long subset = 0; subset < 1L << names.size(); subset++) {
+            List<byte[]> prefixes = BitSet.valueOf(new long[] {subset}).stream()
+                    .mapToObj(names::get)
+                    .toList();
+            List<byte[]> scanned = store.keysOfLease(
+                    lease, key -> prefixes.stream().noneMatch(prefix -> Spaces.startsWith(key, prefix)), 1);
+            PerfContext work = countWork();
+            assertArrayEquals(
+                    scanned.toArray(),
+                    store.view(view -> view.keyOfLeaseOutside(lease, prefixes)).stream()
+                            .toArray());
+            assertTrue(work.getNextOnMemtableCount() + work.getSeekOnMemtableCount() < 20);
+        }
     }
 
     private List<String> watch(Cursor cursor, String prefix) {

@@ -117,6 +117,12 @@ public final class Spaces {
             scanFrom(prefix, visitor);
         }
 
+        byte @Nullable [] firstFrom(byte[] start) throws RocksDBException {
+            stored.seek(start);
+            stored.status();
+            return stored.isValid() ? stored.key() : null;
+        }
+
         void scanFrom(byte[] start, Visitor visitor) throws RocksDBException {
             stored.seek(start);
             while (stored.isValid() && visitor.visit(stored.key(), stored.value())) {

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
@@ -127,6 +128,27 @@ public final class View implements Source, AutoCloseable {
         List<byte[]> keys = new ArrayList<>();
         heads(prefix, (key, head) -> keys.add(key) && keys.size() < limit);
         return keys;
+    }
+
+    /** Returns the first key of a lease that has none of the prefixes. It reads only one key of each prefix. */
+    public Optional<byte[]> keyOfLeaseOutside(long lease, List<byte[]> prefixes) {
+        byte[] all = Spaces.numbered(Spaces.LEASE_KEY, lease);
+        try (Spaces.Range range = new Spaces.Range(db, all, moment)) {
+            byte[] at = range.firstFrom(all);
+            while (at != null) {
+                byte[] key = Arrays.copyOfRange(at, all.length, at.length);
+                Optional<byte[]> covering = prefixes.stream()
+                        .filter(prefix -> Spaces.startsWith(key, prefix))
+                        .findFirst();
+                if (covering.isEmpty()) {
+                    return Optional.of(key);
+                }
+                at = range.firstFrom(Spaces.after(Spaces.numbered(Spaces.LEASE_KEY, lease, covering.get())));
+            }
+            return Optional.empty();
+        } catch (RocksDBException e) {
+            throw new StoreException("reading the keys of a lease failed", e);
+        }
     }
 
     @Override

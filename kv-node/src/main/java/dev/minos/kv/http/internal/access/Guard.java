@@ -194,8 +194,9 @@ public final class Guard {
     static void requireKeysOfLease(HttpServerExchange exchange, KvGroup group, long lease) {
         Grant grant = exchange.getAttachment(GRANT);
         if (grant != null && !grant.prefixes().isEmpty()) {
-            Objects.requireNonNull(group.read(store -> store.keysOfLease(lease, key -> !grant.covers(key), 1)))
-                    .forEach(key -> requireCovered(grant, key, "every key of " + name(lease)));
+            Objects.requireNonNull(
+                            group.read(store -> store.view(view -> view.keyOfLeaseOutside(lease, grant.prefixes()))))
+                    .ifPresent(key -> requireCovered(grant, key, "every key of " + name(lease)));
         }
     }
 
