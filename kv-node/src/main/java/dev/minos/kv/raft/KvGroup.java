@@ -16,6 +16,7 @@ import dev.minos.kv.raft.internal.group.Proposal;
 import dev.minos.kv.raft.internal.group.WriteBatcher;
 import dev.minos.kv.raft.internal.read.LeaderLease;
 import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
@@ -153,6 +154,7 @@ public final class KvGroup {
     }
 
     void start() {
+        AppendsOnEventLoop.replyDirectly(division);
         progress.start();
     }
 

@@ -18,14 +18,14 @@ public final class SharedRounds {
     private @Nullable CompletableFuture<Long> next;
     private boolean running;
 
-    /** @param executor completes the reads, so that the thread which brought the last reply does not */
+    /** @param executor starts a round that had to wait, and reports failures; both may block */
     public SharedRounds(Supplier<CompletableFuture<Long>> round, Duration timeout, Executor executor) {
         this.round = round;
         this.timeout = timeout;
         this.executor = executor;
     }
 
-    /** The index that must be applied before the read may be served. */
+    /** The index that must be applied before the read may be served. Continuations must be brief. */
     public CompletableFuture<Long> join() {
         CompletableFuture<Long> mine;
         boolean start;
@@ -53,17 +53,25 @@ public final class SharedRounds {
             readers = next;
             next = null;
         }
-        begin().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .whenCompleteAsync(
-                        (index, failure) -> {
-                            startNext();
-                            if (failure == null) {
-                                readers.complete(index);
-                            } else {
-                                readers.completeExceptionally(failure);
-                            }
-                        },
-                        executor);
+        begin().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((index, failure) -> {
+            if (failure == null && stopIfIdle()) {
+                readers.complete(index);
+                return;
+            }
+            executor.execute(() -> {
+                startNext();
+                if (failure == null) {
+                    readers.complete(index);
+                } else {
+                    readers.completeExceptionally(failure);
+                }
+            });
+        });
+    }
+
+    private synchronized boolean stopIfIdle() {
+        running = next != null;
+        return !running;
     }
 
     private CompletableFuture<Long> begin() {

@@ -47,6 +47,14 @@ final class SharedRoundsTest {
     }
 
     @Test
+    void aLoneReadNeedsNoOtherThread() {
+        SharedRounds rounds =
+                new SharedRounds(() -> CompletableFuture.completedFuture(7L), Duration.ofMinutes(1), task -> {});
+        assertEquals(7L, rounds.join().getNow(0L));
+        assertEquals(7L, rounds.join().getNow(0L));
+    }
+
+    @Test
     void aFailedRoundFailsItsReadsOnly() {
         SharedRounds rounds = rounds(Duration.ofMinutes(1));
         CompletableFuture<Long> first = rounds.join();

@@ -44,14 +44,18 @@ final class RegistryLoads {
             each.add("MiB resident per node, after the puts", each.residentMebibytes());
             each.rate(each::transactions, Duration.ofSeconds(2));
             each.rate(each::renewals, Duration.ofSeconds(1));
+            each.reads(1, Duration.ofSeconds(2));
         }
         for (int round = 0; round < rounds; round++) {
             for (RegistryLoads each : all) {
                 each.add("transactions/s", each.rate(each::transactions, Duration.ofSeconds(1)));
                 each.add("lease renewals/s", each.rate(each::renewals, Duration.ofSeconds(1)));
+                each.add("linearizable reads/s, one client", each.reads(1, Duration.ofSeconds(1)));
+                each.add("linearizable reads/s", each.reads(CLIENTS, Duration.ofSeconds(1)));
+                each.add("lease grants/s", each.rate(each::grants, Duration.ofSeconds(1)));
             }
         }
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < Integer.getInteger("watch-rounds", rounds); round++) {
             for (RegistryLoads each : all) {
                 each.besideWatches(each == all.get(0) ? List.of(900, 10_000) : List.of(900));
             }
@@ -75,6 +79,25 @@ final class RegistryLoads {
         return new Load(cluster, Duration.ofMillis(500), time)
                 .run("HTTP", Operation.WRITE, CLIENTS, connector)
                 .perSecond();
+    }
+
+    /** Returns the rate of the faster API. */
+    private double reads(int clients, Duration time) throws IOException, InterruptedException {
+        Load load = new Load(cluster, Duration.ofMillis(250), time);
+        double best = 0;
+        for (String protocol : isEtcd ? cluster.protocols() : List.of("HTTP")) {
+            best = Math.max(
+                    best,
+                    load.run(protocol, Operation.LINEARIZABLE_READ, clients).perSecond());
+        }
+        return best;
+    }
+
+    private Session grants(String node) throws IOException {
+        byte[] grant = isEtcd
+                ? request(node, "POST", "/v3/lease/grant", "{'TTL':3600}")
+                : request(node, "POST", "/lease?ttl=1h", "");
+        return session(node, isEtcd ? "\"TTL\"" : "\"ttlMillis\"", key -> grant);
     }
 
     /** Each compares one key and writes another. */

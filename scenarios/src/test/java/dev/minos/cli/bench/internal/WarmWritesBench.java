@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * machine whose speed drifts treats them alike. Each argument is {@code etcd}, {@code consul}, or the launcher of a build of
  * Minos, optionally followed by a comma and options for its JVM. The system properties are {@code warm-up}, in seconds,
  * {@code rounds}, and {@code results}, a file that gets every measurement of puts. {@code -Dregistry=true} adds the
- * measurements of {@link RegistryLoads}, and {@code -Dclients=1,64} selects the columns.
+ * measurements of {@link RegistryLoads}, {@code -Dwatch-rounds=0} omits those of watches, and
+ * {@code -Dclients=1,64} selects the columns.
  */
 public final class WarmWritesBench {
     private static final int NODES = 3;

@@ -18,9 +18,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Lets a read be answered when this node may answer it at the level that was asked for. Any thread. */
 public final class Reads {
@@ -32,6 +35,7 @@ public final class Reads {
     private static final int BACKLOG = 100;
 
     private final ThreadPoolExecutor answers = ReadThreads.pool("minos-reads", 4);
+    private final Semaphore loading = new Semaphore(1);
     private final RaftNode raft;
     private final Replies replies;
     private final Executor executor;
@@ -50,9 +54,35 @@ public final class Reads {
         if (level == Level.STALE || (level == Level.DEFAULT && group.servesDefaultReads())) {
             answer.run();
         } else if (level == Level.CONSISTENT || group.leads()) {
-            when(confirmed(group), group, exchange, answer);
+            when(confirmed(group), group, exchange, answer, answers);
         } else {
             replies.notLeader(exchange, group);
+        }
+    }
+
+    /**
+     * Serves a consistent read whose data is loaded during the confirmation, so that it needs no reading thread afterwards.
+     * One read at a time tries this, which limits both the wasted work and the workers that a hung disk can hold.
+     *
+     * @param load returns an attempt to respond, which must not block; if that returns false, {@code answer} runs
+     */
+    public void consistent(
+            KvGroup group, HttpServerExchange exchange, Supplier<BooleanSupplier> load, Runnable answer) {
+        CompletableFuture<Void> confirmed = confirmed(group);
+        if (!loading.tryAcquire()) {
+            when(confirmed, group, exchange, answer, answers);
+            return;
+        }
+        try {
+            BooleanSupplier send = load.get();
+            Runnable attempt = () -> {
+                if (!send.getAsBoolean()) {
+                    when(confirmed, group, exchange, answer, answers);
+                }
+            };
+            when(confirmed, group, exchange, attempt, exchange.getIoThread());
+        } finally {
+            confirmed.whenComplete((done, failure) -> loading.release());
         }
     }
 
@@ -71,12 +101,17 @@ public final class Reads {
                     .filter(group -> level == Level.CONSISTENT || !group.servesDefaultReads())
                     .map(this::confirmed)
                     .toArray(CompletableFuture<?>[]::new);
-            when(CompletableFuture.allOf(confirmed), groups.get(0), exchange, answer);
+            when(CompletableFuture.allOf(confirmed), groups.get(0), exchange, answer, answers);
         }
     }
 
-    private void when(CompletableFuture<Void> confirmed, KvGroup group, HttpServerExchange exchange, Runnable answer) {
-        confirmed.thenRunAsync(answer, answers).exceptionally(failure -> {
+    private void when(
+            CompletableFuture<Void> confirmed,
+            KvGroup group,
+            HttpServerExchange exchange,
+            Runnable answer,
+            Executor thread) {
+        confirmed.thenRunAsync(answer, thread).exceptionally(failure -> {
             failed(exchange, group, Replies.cause(failure));
             return null;
         });

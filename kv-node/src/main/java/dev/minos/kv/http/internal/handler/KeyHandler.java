@@ -51,11 +51,13 @@ final class KeyHandler {
         byte[] key = key(target);
         KvGroup group = raft.groupOf(key);
         ReadConditions conditions = ReadConditions.of(exchange);
-        reads.at(
-                Level.parse(target.text("level")),
-                group,
-                exchange,
-                () -> values.read(exchange, group, key, conditions));
+        Level level = Level.parse(target.text("level"));
+        Runnable answer = () -> values.read(exchange, group, key, conditions);
+        if (level == Level.CONSISTENT) {
+            reads.consistent(group, exchange, () -> values.preload(exchange, group, key, conditions), answer);
+        } else {
+            reads.at(level, group, exchange, answer);
+        }
     }
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {

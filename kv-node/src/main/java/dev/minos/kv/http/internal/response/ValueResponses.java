@@ -20,7 +20,9 @@ import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The responses that carry the value of one key: a read, and a write whose condition failed. Any thread. */
@@ -30,6 +32,8 @@ public final class ValueResponses {
     private static final HttpString FLAGS = new HttpString("Minos-Flags");
     private static final HttpString SESSION = new HttpString("Minos-Session");
     private static final HttpString LEASE = new HttpString("Minos-Lease");
+    /** Even if every byte is escaped, such a response never waits for memory. */
+    private static final int PRELOADED_BYTES = Pool.UNCOUNTED / 16;
 
     private final Replies replies;
     private final ReadCost load;
@@ -43,16 +47,40 @@ public final class ValueResponses {
     public void read(HttpServerExchange exchange, KvGroup group, byte[] key, ReadConditions conditions) {
         Responses.load(
                 exchange,
-                () -> current(exchange, group, key, conditions),
+                () -> {
+                    long index = group.appliedIndex();
+                    Entry entry = group.read(store -> store.get(key));
+                    replies.mark(exchange, group, index);
+                    return response(exchange, key, entry, conditions);
+                },
                 load,
                 failure -> replies.readFailed(exchange, group, failure));
     }
 
-    /** Preconditions apply only where the response would otherwise be 200 (RFC 9110 §13.2.1). */
-    private Response current(HttpServerExchange exchange, KvGroup group, byte[] key, ReadConditions conditions) {
+    /**
+     * Loads a small value now. The result sends it without blocking, unless an entry has been applied since, and returns
+     * whether it did.
+     */
+    public BooleanSupplier preload(HttpServerExchange exchange, KvGroup group, byte[] key, ReadConditions conditions) {
         long index = group.appliedIndex();
+        int bytes = Objects.requireNonNull(group.read(store -> store.recordBytes(key)));
+        if (key.length + bytes > PRELOADED_BYTES) {
+            return () -> false;
+        }
         Entry entry = group.read(store -> store.get(key));
-        replies.mark(exchange, group, index);
+        return () -> {
+            if (group.appliedIndex() != index) {
+                return false;
+            }
+            replies.mark(exchange, group, index);
+            Responses.send(exchange, response(exchange, key, entry, conditions));
+            return true;
+        };
+    }
+
+    /** Preconditions apply only where the response would otherwise be 200 (RFC 9110 §13.2.1). */
+    private static Response response(
+            HttpServerExchange exchange, byte[] key, @Nullable Entry entry, ReadConditions conditions) {
         if (entry == null) {
             return Response.json(404, Replies.errorBody("not_found", "the key does not exist", true));
         }
