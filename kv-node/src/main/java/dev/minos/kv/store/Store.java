@@ -2,6 +2,8 @@ package dev.minos.kv.store;
 
 import static dev.minos.kv.store.internal.Spaces.APPLIED;
 
+import dev.minos.kv.internal.support.Daemons;
+import dev.minos.kv.store.internal.ChangedKeys;
 import dev.minos.kv.store.internal.Commands;
 import dev.minos.kv.store.internal.Costs;
 import dev.minos.kv.store.internal.EventLog;
@@ -96,7 +98,7 @@ public final class Store implements AutoCloseable {
         this.keys = new Keys(db, this::get, events, leases, quota);
         this.locks = new Locks(db, keys, leases, quota);
         this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts, locks);
-        this.garbage = new Garbage(db);
+        this.garbage = new Garbage(db, task -> Daemons.start("minos-compaction", task));
     }
 
     /** Opens the store in a directory, which is created if it is missing. */
@@ -208,6 +210,11 @@ public final class Store implements AutoCloseable {
         return quota.used();
     }
 
+    /** How long writes have waited for compactions since the store was opened. */
+    public long compactionWaitNanos() {
+        return garbage.waitedNanos();
+    }
+
     /**
      * Keys with a prefix, after a key, from one snapshot.
      *
@@ -244,6 +251,11 @@ public final class Store implements AutoCloseable {
      */
     public @Nullable List<Event> eventsAfter(Event.Cursor cursor, byte[] watched, int limit) {
         return events.after(cursor, watched, limit);
+    }
+
+    /** The keys of the changes after a cursor, in order. */
+    public ChangedKeys changedKeys(Event.Cursor cursor, int limit) {
+        return events.keysAfter(cursor, limit);
     }
 
     /** Moves a cursor past recent log entries that changed no key with this prefix, without reading from the disk. */

@@ -2,15 +2,22 @@ package dev.minos.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.store.internal.Garbage;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
 
 final class GarbageTest {
@@ -36,6 +43,30 @@ final class GarbageTest {
                 assertArrayEquals(value, Objects.requireNonNull(store.get(key)).value());
                 long tables = store.db().getLongProperty("rocksdb.live-sst-files-size");
                 assertTrue(tables <= BOUND, tables + " bytes after write " + i);
+            }
+        }
+    }
+
+    @Test
+    void aWriteGoesOnIfTheCompactionDoesNotEnd(@TempDir Path directory) throws Exception {
+        List<Runnable> compactions = new ArrayList<>();
+        try (StoreMemory memory = StoreMemory.of(StoreMemory.DEFAULT_BYTES);
+                Store store = Store.open(directory, StoreLimits.DEFAULT, memory);
+                FlushOptions flush = new FlushOptions();
+                Garbage garbage = new Garbage(store.db(), compactions::add)) {
+            byte[] value = new byte[49 << 20];
+            new Random(1).nextBytes(value);
+            store.db().put(new byte[1], value);
+            store.db().flush(flush);
+            try {
+                garbage.written(1, 36 << 20);
+                garbage.written(20 << 20, 36 << 20);
+                assertEquals(1, compactions.size());
+                assertEquals(0, garbage.waitedNanos());
+                assertTimeoutPreemptively(Duration.ofSeconds(30), () -> garbage.written(1 << 20, 0));
+                assertTrue(garbage.waitedNanos() >= Duration.ofMillis(500).toNanos());
+            } finally {
+                compactions.forEach(Runnable::run);
             }
         }
     }

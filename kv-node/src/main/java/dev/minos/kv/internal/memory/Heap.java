@@ -19,8 +19,10 @@ public final class Heap {
 
     /** Reads of one key. */
     public static final Workspace VALUES = Workspace.unordered(MAX / 16);
-    /** Reads of pages and of changes. */
+    /** Reads of pages. */
     public static final Workspace SCANS = Workspace.ordered(MAX / 16);
+    /** Reads of changes, which must not queue behind large listings. */
+    public static final Workspace CHANGES = Workspace.unordered(MAX / 32);
     /** Parsing of request bodies, and encoding of the commands made from them. */
     public static final Workspace PARSING = Workspace.ordered(MAX / 16);
 

@@ -1,6 +1,7 @@
 package dev.minos.kv.internal.metrics;
 
 import dev.minos.kv.raft.NodeStatus;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -29,6 +30,18 @@ public record RaftGauges(List<NodeStatus> groups) {
             gauge.dataPoint(point(labels(i, values.size()), values.get(i).doubleValue()));
         }
         return gauge.build();
+    }
+
+    /** A counter of seconds with one value for each group. */
+    public static CounterSnapshot secondsPerGroup(String name, String help, List<Long> nanos) {
+        CounterSnapshot.Builder counter = CounterSnapshot.builder().name(name).help(help);
+        for (int i = 0; i < nanos.size(); i++) {
+            counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                    .labels(labels(i, nanos.size()))
+                    .value(nanos.get(i) / 1e9)
+                    .build());
+        }
+        return counter.build();
     }
 
     private List<GaugeSnapshot> all() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -191,27 +192,54 @@ public final class EventLog {
         if (cursor.compareTo(Event.Cursor.endOf(newest)) >= 0) {
             return found;
         }
-        long[] size = {0};
         boolean[] isAtGap = {false};
+        scan(cursor, (event, isPrefix) -> {
+            if (isPrefix && RecentPrefixes.overlap(event.key(), watched)) {
+                isAtGap[0] = found.isEmpty();
+                return false;
+            }
+            return found.add(event) && found.size() < limit;
+        });
+        // Asked last: what is forgotten meanwhile may be missing above.
+        return isAtGap[0] || cursor.compareTo(Event.Cursor.endOf(forgottenUpTo)) < 0 ? null : found;
+    }
+
+    /** As {@link #after}, for all watchers at once. Forgotten changes appear as one change of the empty prefix. */
+    public ChangedKeys keysAfter(Event.Cursor cursor, int limit) {
+        List<ChangedKeys.Key> found = new ArrayList<>();
+        if (cursor.compareTo(Event.Cursor.endOf(newest)) >= 0) {
+            return new ChangedKeys(found, false);
+        }
+        boolean hasMore = scan(cursor, (event, isPrefix) -> {
+            Event.Cursor at = event.cursor();
+            Event.Cursor before = at.ordinal() == 0
+                    ? Event.Cursor.endOf(at.index() - 1)
+                    : new Event.Cursor(at.index(), at.ordinal() - 1);
+            return found.add(new ChangedKeys.Key(before, at, event.key(), isPrefix)) && found.size() < limit;
+        });
+        Event.Cursor forgotten = Event.Cursor.endOf(forgottenUpTo);
+        return cursor.compareTo(forgotten) < 0
+                ? new ChangedKeys(List.of(new ChangedKeys.Key(cursor, forgotten, new byte[0], true)), true)
+                : new ChangedKeys(found, hasMore);
+    }
+
+    /** The visitor also learns whether a change stands for a large prefix delete. Returns whether the scan stopped early. */
+    private boolean scan(Event.Cursor cursor, BiPredicate<Event, Boolean> visitor) {
+        long[] size = {0};
+        boolean[] hasStopped = {false};
         try {
             Spaces.scanFrom(db, key(cursor), (at, record) -> {
-                if (cursor(at).compareTo(cursor) <= 0) {
-                    return true;
+                if (cursor(at).compareTo(cursor) > 0) {
+                    size[0] += record.length;
+                    hasStopped[0] = !visitor.test(decode(cursor(at), record), record[0] == PREFIX_DELETED)
+                            || size[0] >= MOST_BYTES;
                 }
-                Event event = decode(cursor(at), record);
-                if (record[0] == PREFIX_DELETED && RecentPrefixes.overlap(event.key(), watched)) {
-                    isAtGap[0] = found.isEmpty();
-                    return false;
-                }
-                found.add(event);
-                size[0] += record.length;
-                return found.size() < limit && size[0] < MOST_BYTES;
+                return !hasStopped[0];
             });
         } catch (RocksDBException e) {
             throw new StoreException("reading changes failed", e);
         }
-        // Asked last: what is forgotten meanwhile may be missing above.
-        return isAtGap[0] || cursor.compareTo(Event.Cursor.endOf(forgottenUpTo)) < 0 ? null : found;
+        return hasStopped[0];
     }
 
     private static byte[] key(Event.Cursor cursor) {

@@ -10,8 +10,8 @@ import dev.minos.kv.http.internal.response.ReadThreads;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.response.Responses;
 import dev.minos.kv.http.internal.response.Responses.Response;
+import dev.minos.kv.http.internal.watch.Dispatcher;
 import dev.minos.kv.http.internal.watch.LeaderContact;
-import dev.minos.kv.http.internal.watch.Wakeups;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.memory.Workspace;
 import dev.minos.kv.raft.Chore;
@@ -56,7 +56,7 @@ final class Queries implements AutoCloseable {
     /** A scan of many keys takes seconds, so it must not hold a thread that other requests need. */
     private final Executor scans = ReadThreads.pool("minos-query-scans", 2);
 
-    private final List<Wakeups> wakeups;
+    private final List<Dispatcher> dispatchers;
     private final List<LastContact> lastContacts;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     /**
@@ -72,8 +72,9 @@ final class Queries implements AutoCloseable {
         this.raft = raft;
         this.replies = replies;
         this.reads = reads;
-        this.wakeups = raft.groups().stream()
-                .map(group -> new Wakeups(group, executor))
+        Executor dispatching = ReadThreads.pool("minos-query-dispatcher", 1);
+        this.dispatchers = raft.groups().stream()
+                .map(group -> new Dispatcher(group, dispatching))
                 .toList();
         this.lastContacts = raft.groups().stream().map(LastContact::new).toList();
         LeaderContact contact = new LeaderContact(
@@ -259,9 +260,8 @@ final class Queries implements AutoCloseable {
 
         private void look() {
             // Before the read, so that no change falls between the two.
-            CompletableFuture<Void> next = wakeups.get(query.group().number())
-                    .next(query.key(), query.isPrefix())
-                    .woken();
+            CompletableFuture<Void> next =
+                    dispatchers.get(query.group().number()).next(query.key(), query.isPrefix());
             woken = next;
             try {
                 long left = deadlineNanos - System.nanoTime();
@@ -339,6 +339,6 @@ final class Queries implements AutoCloseable {
     public void close() {
         isClosed = true;
         upkeep.close();
-        wakeups.forEach(Wakeups::wakeAll);
+        waiters.forEach(Waiter::end);
     }
 }

@@ -45,7 +45,7 @@ public final class Routes {
         TxnHandler txns = new TxnHandler(replies, writes, limits, clock);
         LeaseHandler leases = new LeaseHandler(raft, replies, reads, writes, clock);
         PageHandler pages = new PageHandler(raft, replies, reads);
-        StatusHandler status = new StatusHandler(raft, metrics);
+        StatusHandler status = new StatusHandler(raft, metrics, watches);
         HealthHandler health = new HealthHandler(raft, reads, executor);
         MembershipHandler members = new MembershipHandler(raft, replies, leaders, peers, identity);
         SnapshotHandler snapshots = new SnapshotHandler(raft, replies);

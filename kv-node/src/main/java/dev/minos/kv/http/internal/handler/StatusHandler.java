@@ -2,6 +2,7 @@ package dev.minos.kv.http.internal.handler;
 
 import dev.minos.kv.http.internal.access.Metrics;
 import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.watch.WatchHandler;
 import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.metrics.RaftGauges;
 import dev.minos.kv.raft.GroupClosedException;
@@ -10,6 +11,7 @@ import dev.minos.kv.raft.NodeStatus;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Store;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +25,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** What a node says of itself. */
-public record StatusHandler(RaftNode raft, Metrics metrics) {
+public record StatusHandler(RaftNode raft, Metrics metrics, WatchHandler watches) {
 
     /** Of the first group, which with one group is the node; where there are more, each has its own besides. */
     void status(HttpServerExchange exchange) {
@@ -124,11 +126,20 @@ public record StatusHandler(RaftNode raft, Metrics metrics) {
         GaugeSnapshot used = storeGauge("minos_quota_used_bytes", "Bytes counted against the quota.", Store::usedBytes);
         GaugeSnapshot format =
                 RaftGauges.single("minos_cluster_format", "Log format that every member supports.", raft.format());
+        MetricSnapshot waits = RaftGauges.secondsPerGroup(
+                "minos_compaction_wait_seconds",
+                "Time that writes have waited for compactions.",
+                raft.groups().stream()
+                        .map(group -> ofStore(group, Store::compactionWaitNanos))
+                        .toList());
+        List<MetricSnapshot> more = new ArrayList<>(List.of(format, quota, used, waits));
+        more.addAll(watches.gauges());
         Replies.sendBytes(
                 exchange,
                 200,
                 "text/plain; version=0.0.4; charset=utf-8",
-                metrics.text(raft.groups().stream().map(KvGroup::status).toList(), format, quota, used));
+                metrics.text(
+                        raft.groups().stream().map(KvGroup::status).toList(), more.toArray(MetricSnapshot[]::new)));
     }
 
     void openApi(HttpServerExchange exchange) {

@@ -22,6 +22,6 @@ public record ReadCost(Workspace workspace, long bytes) {
     }
 
     public static ReadCost ofChanges(Limits limits) {
-        return new ReadCost(Heap.SCANS, BATCH_BYTES + 2L * limits.valueBytes());
+        return new ReadCost(Heap.CHANGES, BATCH_BYTES + 2L * limits.valueBytes());
     }
 }

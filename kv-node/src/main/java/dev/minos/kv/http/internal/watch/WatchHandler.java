@@ -6,10 +6,12 @@ import dev.minos.kv.http.internal.response.EventStream;
 import dev.minos.kv.http.internal.response.ReadCost;
 import dev.minos.kv.http.internal.response.ReadThreads;
 import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.internal.metrics.RaftGauges;
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.store.Event;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
@@ -33,10 +35,9 @@ public final class WatchHandler implements AutoCloseable {
     private static final HttpString LAST_EVENT_ID = new HttpString("Last-Event-ID");
 
     private final List<KvGroup> groups;
-    private final List<Wakeups> wakeups;
+    private final Watcher.Source source;
     private final Replies replies;
     private final LeaderContact contact;
-    private final Executor executor = ReadThreads.pool("minos-watchers", 2);
     private final Set<Watcher> open = ConcurrentHashMap.newKeySet();
     private final Chore leaders = new Chore("minos-watches", Duration.ofSeconds(1)) {
         @Override
@@ -50,8 +51,12 @@ public final class WatchHandler implements AutoCloseable {
 
     public WatchHandler(RaftNode raft, Replies replies) {
         this.groups = raft.groups();
-        this.wakeups =
-                groups.stream().map(group -> new Wakeups(group, executor)).toList();
+        Executor scans = ReadThreads.pool("minos-watch-dispatcher", 1);
+        this.source = new Watcher.Source(
+                groups.stream().map(group -> new Dispatcher(group, scans)).toList(),
+                ReadCost.ofChanges(replies.limits()),
+                ReadThreads.pool("minos-watchers", 2),
+                ReadThreads.pool("minos-lagging-watchers", 1));
         this.replies = replies;
         this.contact =
                 new LeaderContact(() -> groups.stream().allMatch(group -> group.leader() != null), System::nanoTime);
@@ -66,9 +71,13 @@ public final class WatchHandler implements AutoCloseable {
                     exchange, 503, "not_ready", "this node does not keep up with the log; try another node", true);
             return;
         }
+        WatchCursor skipped = new WatchCursor(groups.stream()
+                .map(group -> Objects.requireNonNull(
+                        group.read(store -> store.skipUnrelated(cursor.of(group.number()), wanted))))
+                .toList());
         for (KvGroup group : groups) {
             Event.Cursor from = cursor.of(group.number());
-            if (group.read(store -> store.eventsAfter(store.skipUnrelated(from, wanted), wanted, 1)) == null) {
+            if (group.read(store -> store.eventsAfter(skipped.of(group.number()), wanted, 1)) == null) {
                 Replies.sendError(
                         exchange,
                         410,
@@ -101,20 +110,31 @@ public final class WatchHandler implements AutoCloseable {
             exchange.getIoThread().execute(exchange::endExchange);
             return;
         }
-        Watcher.Source source = new Watcher.Source(groups, wakeups, ReadCost.ofChanges(replies.limits()), executor);
         exchange.getIoThread().execute(() -> {
             if (exchange.isComplete()) {
                 return;
             }
-            Watcher watcher = new Watcher(source, new EventStream(exchange), wanted, cursor);
+            Watcher watcher = new Watcher(source, new EventStream(exchange), wanted, skipped);
             open.add(watcher);
             exchange.addExchangeCompleteListener((over, next) -> {
                 open.remove(watcher);
                 watcher.ended();
                 next.proceed();
             });
-            watcher.begin();
+            watcher.tellPlace(cursor);
         });
+    }
+
+    public List<GaugeSnapshot> gauges() {
+        List<Long> lags = groups.stream()
+                .map(group ->
+                        open.stream().mapToLong(watcher -> watcher.lag(group)).reduce(0, Math::max))
+                .toList();
+        long lagging = open.stream().filter(Watcher::isLagging).count();
+        return List.of(
+                RaftGauges.single("minos_watches", "Open watches.", open.size()),
+                RaftGauges.single("minos_watches_lagging", "Watches that are catching up.", lagging),
+                RaftGauges.perGroup("minos_watch_lag", "Applied log entries that the slowest watch is behind.", lags));
     }
 
     private boolean isStalled() {
