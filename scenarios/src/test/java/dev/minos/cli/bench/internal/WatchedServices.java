@@ -192,7 +192,7 @@ final class WatchedServices implements AutoCloseable {
             if (channel != null && channel.read(buffer) < 0) {
                 throw new IOException("The watch of " + name + " ended.");
             }
-            unread += new String(buffer.array(), 0, buffer.position(), UTF_8);
+            unread += new String(buffer.array(), buffer.arrayOffset(), buffer.position(), UTF_8);
             int end = unread.lastIndexOf(isEtcd ? "\n" : "\n\n") + 1;
             String whole = unread.substring(0, end);
             unread = unread.substring(end);

@@ -100,6 +100,7 @@ public final class Dispatcher {
      *
      * @param wanted a key or prefix; null for the sessions
      */
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are told apart by their identity.
     public synchronized CompletableFuture<Void> next(byte @Nullable [] wanted, boolean isPrefix) {
         CompletableFuture<Void> woken = new CompletableFuture<>();
         live.start(applied());
