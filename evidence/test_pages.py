@@ -35,6 +35,11 @@ class PagesTest(unittest.TestCase):
         self.assertIn("| set aside, of the transaction store | 0 of 1 (0 %) |", page)
         self.assertIn("| the others of the transaction store | 1 of 1 (100 %) | 9 s |", page)
 
+    def test_a_bug_that_was_tuned_on_does_not_count_as_set_aside(self) -> None:
+        page = pages.search([trial("a", [], "set-aside"), trial("vote-not-persisted", [9], "set-aside")])
+        self.assertIn("| set aside, of all three stores | 0 of 1 (0 %) |", page)
+        self.assertIn("| `vote-not-persisted` (tuned) | 1 of 1 (100 %) | 9 s |", page)
+
     def test_a_measurement_that_was_stopped_says_so(self) -> None:
         with tempfile.TemporaryDirectory() as data:
             Path(data, "build.json").write_text('{"commit": "abc", "machine": "2 cores"}')
