@@ -140,8 +140,8 @@ final class KeyLog {
         String end = history.outcome(lastPoll) == Outcome.OK
                 ? "did not return it"
                 : "did not succeed" + (history.error(lastPoll) == null ? "" : ": " + history.error(lastPoll));
-        show(proof.with(lastPoll, "the last poll that could have returned it; " + end), acknowledged);
-        return neverPolled(LogFindings.key(key), acknowledged) + ". The last that could have, "
+        show(proof.with(lastPoll, "a poll that could have returned it; " + end), acknowledged);
+        return neverPolled(LogFindings.key(key), acknowledged) + ". One that could have, "
                 + Proof.name(history, lastPoll) + ", began afterwards and " + end;
     }
 

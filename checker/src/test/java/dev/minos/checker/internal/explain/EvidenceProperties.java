@@ -80,17 +80,18 @@ final class EvidenceProperties {
         }
     }
 
-    private static final Map<String, Language> MODELS = new TreeMap<>(Map.of(
-            "kv", new Language("kv", RegisterStatements.CLAUSES, RegisterStatements.ROLES),
-            "cas-register", new Language("kv", RegisterStatements.CLAUSES, RegisterStatements.ROLES),
-            "kv-append", Language.searched("kv-append", AppendStatements.CLAUSES),
-            "set", Language.searched("set", SetStatements.CLAUSES),
-            "queue", Language.searched("queue", QueueStatements.CLAUSES),
-            "mutex", Language.searched("mutex", CountStatements.MUTEX),
-            "counter", Language.searched("counter", CountStatements.COUNTER),
-            "multi-register", Language.searched("multi-register", TransactionStatements.CLAUSES),
-            "counter-bounds", new Language("counter", CountStatements.BOUNDS, CountStatements.BOUNDS_ROLES),
-            "set-final", new Language("set", SetStatements.FINAL_CLAUSES, SetStatements.FINAL_ROLES)));
+    private static final Map<String, Language> MODELS = new TreeMap<>(Map.ofEntries(
+            Map.entry("kv", new Language("kv", RegisterStatements.CLAUSES, RegisterStatements.ROLES)),
+            Map.entry("register", new Language("kv", RegisterStatements.CLAUSES, RegisterStatements.ROLES)),
+            Map.entry("cas-register", new Language("kv", RegisterStatements.CLAUSES, RegisterStatements.ROLES)),
+            Map.entry("kv-append", Language.searched("kv-append", AppendStatements.CLAUSES)),
+            Map.entry("set", Language.searched("set", SetStatements.CLAUSES)),
+            Map.entry("queue", Language.searched("queue", QueueStatements.CLAUSES)),
+            Map.entry("mutex", Language.searched("mutex", CountStatements.MUTEX)),
+            Map.entry("counter", Language.searched("counter", CountStatements.COUNTER)),
+            Map.entry("multi-register", Language.searched("multi-register", TransactionStatements.CLAUSES)),
+            Map.entry("counter-bounds", new Language("counter", CountStatements.BOUNDS, CountStatements.BOUNDS_ROLES)),
+            Map.entry("set-final", new Language("set", SetStatements.FINAL_CLAUSES, SetStatements.FINAL_ROLES))));
 
     private static final Set<Statement> USED = new HashSet<>();
     private static int trials;
@@ -115,6 +116,11 @@ final class EvidenceProperties {
             check("kv", new NearMisses("mostly-cas", random, 1, 3 + random.nextInt(4)), size, random);
         }
         check("multi-register", new NearMisses("multi-register", random, 2, 50), 8, random);
+    }
+
+    @Example
+    void everyModelOfLinearizabilityHasStatements() {
+        Models.all().forEach(model -> assertTrue(MODELS.containsKey(model.name()), model.name()));
     }
 
     private static void check(String name, NearMisses generator, int size, Random random) {

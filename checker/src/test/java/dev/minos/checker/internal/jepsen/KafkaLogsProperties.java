@@ -9,6 +9,7 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Invariants;
 import dev.minos.checker.Models;
 import dev.minos.checker.Validity;
+import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.util.Arrays;
@@ -47,6 +48,9 @@ class KafkaLogsProperties {
                     .toList();
             assertTrue(expected.contains(anomaly.name()), anomaly::toString);
             assertTrue(LogTrace.anomalies(shown).contains(anomaly.name()), anomaly::toString);
+        }
+        if (result.verdict() instanceof Verdict.Violated violated) {
+            LogStatements.verify(trace.calls, violated.counterexample().sentence());
         }
         Statistics.collect(result.anomalies().stream()
                 .map(Anomaly::name)
