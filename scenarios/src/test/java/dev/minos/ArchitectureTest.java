@@ -66,6 +66,8 @@ final class ArchitectureTest {
             "checker.internal.text.Phrases",
             // The trials of hints need no counterexample.
             "checker.internal.dispatch.RegisterCheck",
+            // Hints read the steps of a transaction as its model does.
+            "checker.internal.model.MultiRegisterModel",
             // The differences between reads of a set.
             "history.internal.column.Members",
             // The check command validates, guesses and prints the rules of --field.

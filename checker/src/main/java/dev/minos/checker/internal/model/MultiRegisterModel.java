@@ -124,6 +124,22 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     /** One read or write of a transaction. */
     public record Step(
             boolean reads, Object register, @Nullable Object value) {
+        /** Returns null unless the value is a read or a write in the form {@code [f register value]}. */
+        public static @Nullable Step of(@Nullable Object value) {
+            if (!(value instanceof List<?> step) || step.size() != 3 || step.get(1) == null) {
+                return null;
+            }
+            return switch (String.valueOf(step.get(0))) {
+                case "r", ":r", "read", ":read" -> new Step(true, step.get(1), step.get(2));
+                case "w", ":w", "write", ":write" -> new Step(false, step.get(1), step.get(2));
+                default -> null;
+            };
+        }
+
+        public boolean readsNil() {
+            return reads && value == null;
+        }
+
         /** Whether this is the answer to what was asked: the same but for the value read. */
         boolean answers(Step asked) {
             return reads == asked.reads
@@ -151,31 +167,22 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     }
 
     private static List<Step> steps(@Nullable Object value, Operation operation) {
+        if (!(value instanceof List<?> list)) {
+            throw malformed(operation);
+        }
         List<Step> steps = new ArrayList<>();
-        for (Object one : list(value, operation)) {
-            List<?> step = list(one, operation);
-            if (step.size() != 3 || step.get(1) == null) {
+        for (Object one : list) {
+            Step step = Step.of(one);
+            if (step == null) {
                 throw malformed(operation);
             }
-            String f = String.valueOf(step.get(0)).replaceFirst("^:", "");
-            boolean reads = f.equals(Operation.READ) || f.equals("r");
-            if (!reads && !f.equals(Operation.WRITE) && !f.equals("w")) {
-                throw malformed(operation);
-            }
-            if (!reads && operation.f().equals(Operation.READ)) {
+            if (!step.reads() && operation.f().equals(Operation.READ)) {
                 throw new IllegalArgumentException(
                         "the read at index " + operation.index() + " has a step that writes; record it as a txn");
             }
-            steps.add(new Step(reads, Objects.requireNonNull(step.get(1)), step.get(2)));
+            steps.add(step);
         }
         return steps;
-    }
-
-    private static List<?> list(@Nullable Object value, Operation operation) {
-        if (value instanceof List<?> list) {
-            return list;
-        }
-        throw malformed(operation);
     }
 
     private static IllegalArgumentException malformed(Operation operation) {

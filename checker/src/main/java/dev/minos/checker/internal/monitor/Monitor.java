@@ -2,6 +2,7 @@ package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample.Kind;
 import dev.minos.checker.Finding;
+import dev.minos.checker.Model;
 import dev.minos.history.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,11 @@ interface Monitor {
      */
     default Part project(int[] seeds) {
         throw new UnsupportedOperationException();
+    }
+
+    /** The state in which a part begins. */
+    default <S> S start(Model<S> model, Part part) {
+        return model.state(part.initial());
     }
 
     /**

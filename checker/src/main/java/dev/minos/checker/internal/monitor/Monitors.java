@@ -162,7 +162,7 @@ public final class Monitors {
     private <S> boolean isLinearizable(Model<S> model, Monitor.Part part) {
         SearchBudget budget = subject.budget().atLeast(RECHECK_NANOS, RECHECK_STEPS);
         ModelHistory history = ModelHistory.of(model, part.operations());
-        S start = monitor instanceof MultiRegisterMonitor ? model.initial() : model.state(part.initial());
+        S start = monitor.start(model, part);
         try {
             return history.size() <= ModelProof.LIMIT
                     && new ModelProof<>(new ResumedModel<>(model, start), history, budget).linearizable();

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Finding;
+import dev.minos.checker.Model;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.checker.internal.text.Phrases;
@@ -182,6 +183,12 @@ final class MultiRegisterMonitor implements Monitor {
     @Override
     public boolean projects() {
         return true;
+    }
+
+    /** The model itself holds the initial values of the registers. */
+    @Override
+    public <S> S start(Model<S> model, Part part) {
+        return model.initial();
     }
 
     /** A read is erased together with the transaction that wrote its value. */

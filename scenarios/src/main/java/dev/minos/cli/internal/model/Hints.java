@@ -7,6 +7,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -118,14 +119,14 @@ public final class Hints {
     }
 
     private boolean readsNil() {
-        return operations.stream().flatMap(op -> steps(op).stream()).anyMatch(Transactions.Step::readsNil);
+        return operations.stream().flatMap(op -> steps(op).stream()).anyMatch(Step::readsNil);
     }
 
     /** Whether a read of nil began before anything else succeeded on its object, which contradicts an initial value. */
     private boolean beginsEmpty() {
         Map<Object, Integer> firstSuccess = new HashMap<>();
         for (Operation op : operations) {
-            for (Transactions.Step step : steps(op)) {
+            for (Step step : steps(op)) {
                 if (step.readsNil() && op.invoked() < firstSuccess.getOrDefault(step.register(), History.NEVER)) {
                     return true;
                 }
@@ -136,13 +137,13 @@ public final class Hints {
     }
 
     /** The steps of a successful operation; one that is no transaction is a single step. */
-    private List<Transactions.Step> steps(Operation op) {
+    private List<Step> steps(Operation op) {
         if (op.outcome() != Outcome.OK) {
             return List.of();
         }
         return Transactions.areOf(plain)
                 ? Transactions.steps(op.result() == null ? op.argument() : op.result())
-                : List.of(new Transactions.Step(op.f().equals(Operation.READ), "", op.result()));
+                : List.of(new Step(op.f().equals(Operation.READ), "", op.result()));
     }
 
     /** An operation that is recorded as failed and seems to have taken effect. */

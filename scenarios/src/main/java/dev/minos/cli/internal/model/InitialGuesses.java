@@ -2,6 +2,7 @@ package dev.minos.cli.internal.model;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.column.Members;
@@ -57,7 +58,7 @@ final class InitialGuesses {
         Map<Object, Integer> firstWrite = new LinkedHashMap<>();
         Map<Object, @Nullable Object> fallback = new LinkedHashMap<>();
         for (Operation op : operations) {
-            for (Transactions.Step step : Transactions.steps(op.argument())) {
+            for (Step step : Transactions.steps(op.argument())) {
                 if (!step.reads() && op.outcome() != Outcome.FAIL) {
                     written.computeIfAbsent(step.register(), unused -> new HashSet<>())
                             .add(step.value());
@@ -67,7 +68,7 @@ final class InitialGuesses {
         }
         for (Operation op : answered(operations)) {
             Set<Object> ownWrites = new HashSet<>();
-            for (Transactions.Step step : Transactions.steps(op.result())) {
+            for (Step step : Transactions.steps(op.result())) {
                 Object register = step.register();
                 if (!step.reads()) {
                     ownWrites.add(register);
