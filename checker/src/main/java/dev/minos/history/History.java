@@ -102,16 +102,6 @@ public final class History {
         return notes;
     }
 
-    /** Whether the file has fields whose meaning the reader may have missed. */
-    public boolean hasIgnoredFields() {
-        return columns.hasIgnoredFields;
-    }
-
-    /** The first line whose time contradicts the order of invocations and completions in the file; 0 if none does. */
-    public long firstLineOutOfOrder() {
-        return columns.firstLineOutOfOrder;
-    }
-
     /** False if the file orders only the operations of each process, as {@link Format#PLUME} does. */
     public boolean hasRealTime() {
         return columns.hasRealTime;

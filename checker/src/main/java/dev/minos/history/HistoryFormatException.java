@@ -28,6 +28,11 @@ public final class HistoryFormatException extends IOException {
         return file;
     }
 
+    /** The message without the file and the line. */
+    public String problem() {
+        return problem;
+    }
+
     /** Counted from 1. */
     public long line() {
         return line;

@@ -169,6 +169,20 @@ class CheckFieldsProperties {
             f,value,start,end,found;put,a,1,2,true;get,a,3,4,true;get,,5,6,false     |                       | ^1(?!.*--field)
             f,value,start,end,found;put,0,1,2;get,0,3,4,true                         |                       | ^0(?!.*warning)
             f,value,start,end,name;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x               | key=nmae              | ^65.*"nmae"
+            f,value,start,end,got;put,a,1,2,a;get,a,3,4,                             | value=got             | ^1.*"value" is ignored
+            f,value,start,end,got;put,a,1,2,;get,a,3,4,                              | output=got            | ^1.*"value" is ignored
+            f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got,value=value | ^0(?!.*ignored)
+            what,key,value,start,end;put,nemesis,a,1,2;get,nemesis,a,3,4             |                       | ^0.*from "what"
+            f,value,start,end,again;put,a,1,2,0;put,nemesis,3,4,1;get,a,5,6,0        |                       | ^1.*info=again
+            client,what,value,start,end;1,put,a,1,2;nemesis,kill,,1,2;1,get,a,3,4    |                       | ^0.*from "what"
+            who,op.is,value,start,end;1,put,a,1,2;nemesis,kill,,1,2;1,get,a,3,4      |                       | ^65.*f=op.is
+            f,value,start,d;put,a,10,2;get,a,30,4                                    |                       | ^65.*not a duration
+            f,value,start,d;put,a,10,2;get,a,30,4                                    | end=d                 | ^65.*not a duration
+            f,key,value,ts,latency_ms,n;put,k,a,100,2,1;get,k,a,300,4,2              |                       | ^65(?!.*guess).*"latency_ms" seems to hold durations
+            {'f':'put','value':'a','at':100,'took':2}                                |                       | ^65(?!.*guess).*"took" seems to hold durations
+            f,key,value,t0,t1,took;put,k,a,10,12,2;get,k,a,30,34,4                   |                       | ^65.*start=t0,end=t1
+            {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | value=got | ^1
+            {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | output=got | ^1
             0\t:invoke\t:write\t1;0\t:ok\t:write\t1;0\t:invoke\t:read\tnil;0\t:fail\t:read\tnil\t:not-found | | ^0(?!.*--field).*found nothing
             {'process':0,'k':'call','f':'read'};{'process':0,'k':'ret','value':1,'err':'OK'} | invoke=k:call,return=k:ret | ^1
             {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':'nemesis','type':'info','f':'kill'};{'process':1,'type':'invoke','f':'write','value':1,'time':1};{'process':1,'type':'ok','f':'write','value':1,'time':2} | | ^0.*order=time the history is invalid

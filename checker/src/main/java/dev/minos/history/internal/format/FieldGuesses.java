@@ -19,24 +19,26 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guesses from their contents what the fields of a file mean, as rules of {@code --field}. A record is known by its position
+ * Guesses from their contents which fields hold the parts of an operation, as rules of {@code --field}. A record is known by its position
  * in the sample. One thread, one file.
  */
 final class FieldGuesses {
-    private static final int MOST_WORDS = 8;
-    private static final String UPDATES = "write|append|add|enqueue|txn";
+    static final int MOST_WORDS = 8;
+    static final String UPDATES = "write|append|add|enqueue|txn";
+    private static final String DURATIONS =
+            "(?i).*(duration|latency|elapsed).*|(.*[._])?(dur|lat|took|rtt)(_?[num]?s)?";
     /** Taking the node for a key or an outcome would excuse a split brain. */
     private static final String NODES = "(?i)(.*\\.)?((server|replica|host|endpoint|peer)(_?id)?|node_?id)";
 
-    private final List<Map<String, String>> records;
-    private final List<Integer> all;
-    private final List<String> free;
+    final List<Map<String, String>> records;
+    final List<Integer> all;
+    final List<String> free;
     /** The field of each meaning. */
     private final Map<String, String> fields = new HashMap<>();
 
     private final Map<String, String> codes = new HashMap<>();
     private final List<String> layout = new ArrayList<>();
-    private final List<String> marks = new ArrayList<>();
+    private final List<String> clocks = new ArrayList<>();
     private final Map<Integer, Integer> invocations = new HashMap<>();
     private String invoke = "";
 
@@ -64,7 +66,7 @@ final class FieldGuesses {
                         : 0);
         byNames();
         take("f", field -> field.matches("(?i).*(kind|type|op|cmd)") ? 1 : 0);
-        if (!fields.containsKey("f")) {
+        if (!knows("f")) {
             return;
         }
         if (invoke.isEmpty()) {
@@ -80,25 +82,7 @@ final class FieldGuesses {
                                 .anyMatch(word -> outcome(word) == Outcome.OK && !word.equalsIgnoreCase("true"))
                         ? 1
                         : 0);
-        for (String word :
-                contents(all, field("outcome")).stream().limit(MOST_WORDS).toList()) {
-            if (outcome(word) == null) {
-                List<Integer> marked = where(all, r -> get(r, "outcome").equals(word));
-                layout.add((marked.stream().anyMatch(this::returnsData) ? "ok" : meaningOfWord(marked, word)) + "="
-                        + field("outcome") + ":" + word);
-            }
-        }
-        free.forEach(this::marks);
-        if (has(where(all, r -> get(r, "outcome").equalsIgnoreCase("false")), "(?!read|cas).*")) {
-            marks.add("info=" + field("outcome") + ":false");
-        }
-        String result = field(fields.containsKey("output") ? "output" : "value");
-        if (marks.stream().noneMatch(mark -> mark.startsWith("absent"))
-                && reads().stream().anyMatch(r -> "".equals(records.get(r).get(result)))) {
-            marks.add("absent=" + result + ":");
-        }
         renames();
-        layout.removeIf(rule -> !FieldRule.isPrintable(rule));
     }
 
     /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
@@ -106,9 +90,15 @@ final class FieldGuesses {
         return layout;
     }
 
-    /** The rules for fields that vary with the outcome. The likeliest rule of a field comes first. */
-    List<String> marks() {
-        return marks;
+    /** The rules for clocks of other names that contradict the order of the lines. */
+    List<String> clocks() {
+        return clocks;
+    }
+
+    /** The field of durations that the rows have in place of a start or an end; null if there is none. */
+    @Nullable
+    String duration() {
+        return knows("start") && knows("end") ? null : fields.get("duration");
     }
 
     /** The rule for a top-level field of unknown name whose contents are all functions; null if there is none. */
@@ -158,7 +148,7 @@ final class FieldGuesses {
                 .toList()) {
             Column column = Header.columnOf(field.substring(field.lastIndexOf('.') + 1));
             String meaning = column == null ? "" : meaning(column);
-            if (column == Column.VALUE && fields.containsKey("value") && field.matches("(?i).*new.*")) {
+            if (column == Column.VALUE && knows("value") && field.matches("(?i).*new.*")) {
                 meaning = "new";
             } else if ((column == Column.VALUE && field.matches("(?i)(out|re[spt]).*\\..*"))
                     || (column == Column.OUTCOME
@@ -191,9 +181,10 @@ final class FieldGuesses {
 
     /** The start and the end are the two numbers or times of a row that are closest to each other. */
     private void times() {
+        take("duration", field -> field.matches(DURATIONS) ? 1 : 0);
         take(
                 "start",
-                start -> fields.containsKey("end")
+                start -> knows("end")
                         ? closeness(start, field("end"))
                         : free.stream()
                                 .mapToDouble(end -> closeness(start, end))
@@ -207,10 +198,12 @@ final class FieldGuesses {
     }
 
     private double closeness(String start, String end) {
+        // Beside a duration, a small number is hardly the start that belongs to a large one.
+        double least = knows("duration") ? 2 : 1;
         double[] ratios = all.stream()
                 .limit(50)
                 .mapToDouble(r -> time(cell(r, end)) / (time(cell(r, end)) - time(cell(r, start))))
-                .filter(ratio -> ratio >= 1 && Double.isFinite(ratio))
+                .filter(ratio -> ratio >= least && Double.isFinite(ratio))
                 .sorted()
                 .toArray();
         return 3 * ratios.length < 2 * Math.min(50, all.size()) ? 0 : ratios[ratios.length / 2];
@@ -252,7 +245,7 @@ final class FieldGuesses {
                 .filter(field -> cell(0, "time").isEmpty()
                         && IntStream.range(1, all.size())
                                 .anyMatch(r -> time(cell(r, field)) < time(cell(r - 1, field))))
-                .forEach(field -> marks.add("order=" + field));
+                .forEach(field -> clocks.add("order=" + field));
     }
 
     /** Finds the invocation of each completion; false unless they alternate for each content of the field. */
@@ -278,10 +271,8 @@ final class FieldGuesses {
                 .toList()) {
             Predicate<String> fills =
                     meaning -> all.stream().anyMatch(r -> get(r, "f").equals(code) && FieldRule.isSet(get(r, meaning)));
-            boolean reads = fields.containsKey("output")
-                    ? fills.test("output") && !fills.test("value")
-                    : code.matches("(?i)[0rg]");
-            String update = !fills.test("value") && fields.containsKey("value")
+            boolean reads = knows("output") ? fills.test("output") && !fills.test("value") : code.matches("(?i)[0rg]");
+            String update = !fills.test("value") && knows("value")
                     ? "delete"
                     : codes.containsValue("write") ? "append" : "write";
             codes.put(code, fills.test("expected") ? "cas" : reads ? "read" : update);
@@ -293,7 +284,7 @@ final class FieldGuesses {
     private void values() {
         List<Integer> writes = where(all, r -> f(r).matches(UPDATES));
         List<Integer> reads = reads();
-        if (contents(writes, field("value")).isEmpty() && !writes.isEmpty() && fields.containsKey("value")) {
+        if (contents(writes, field("value")).isEmpty() && !writes.isEmpty() && knows("value")) {
             fields.putIfAbsent("output", field("value"));
             fields.remove("value");
         }
@@ -342,71 +333,6 @@ final class FieldGuesses {
         });
     }
 
-    /** A field varies with the outcome if all reads that returned data agree in it, and some other operations differ. */
-    private void marks(String field) {
-        List<Integer> completed = where(all, this::completes);
-        Set<String> words = contents(completed, field);
-        Set<String> usual = contents(where(all, this::returnsData), field);
-        boolean isUsuallySet = usual.stream().anyMatch(FieldRule::isSet);
-        if (words.stream().allMatch(word -> word.matches("(?i)true|false|0|1"))
-                || (!isUsuallySet && words.size() > MOST_WORDS)) {
-            List<Integer> set = where(completed, r -> FieldRule.isSet(cell(r, field)));
-            List<Integer> unset = where(completed, r -> !FieldRule.isSet(cell(r, field)));
-            Outcome named = outcome(field.substring(field.lastIndexOf('.') + 1));
-            if (named == Outcome.INFO || named == Outcome.FAIL) {
-                marks.addAll(set.isEmpty() ? List.of() : List.of(Header.plain(named.name()) + "=" + field));
-            } else if (field.matches("(?i).*(found|exists?|present|missing|absent)")) {
-                // Taking such a flag for a timeout would excuse a lost key.
-                boolean isNegative = field.matches("(?i).*(not.*|missing|absent)");
-                if (has(isNegative ? set : unset, "read|dequeue")) {
-                    marks.add("absent=" + field + (isNegative ? "" : ":false"));
-                }
-            } else if (!words.isEmpty()) {
-                if (has(unset, "cas")
-                        && (has(set, "cas") || set.isEmpty())
-                        && (isUsuallySet || !has(set, "(?!cas).*"))) {
-                    marks.add("mismatch=" + field + ":false");
-                }
-                flag(field + ":false", unset, set);
-                flag(field, set, unset);
-            }
-        } else if (words.size() <= MOST_WORDS
-                && usual.size() <= 1
-                && 2
-                                * where(
-                                                completed,
-                                                r -> usual.contains(cell(r, field))
-                                                        || cell(r, field).isEmpty())
-                                        .size()
-                        >= completed.size()) {
-            words.stream()
-                    .filter(word -> !usual.contains(word) && FieldRule.isPrintable(word))
-                    .forEach(word -> marks.add(meaningOfWord(
-                                    where(completed, r -> cell(r, field).equals(word)), word) + "=" + field + ":"
-                            + word));
-        }
-    }
-
-    /** A flag that tells some updates from others is about their fate; one that tells only reads apart is about the key. */
-    private void flag(String condition, List<Integer> marked, List<Integer> others) {
-        if (marked.stream().noneMatch(this::returnsData)) {
-            boolean splits = has(marked, UPDATES) && has(others, UPDATES);
-            if (!splits && has(marked, "read|dequeue")) {
-                marks.add("absent=" + condition);
-            }
-            if (splits || (!marked.isEmpty() && !others.isEmpty() && !has(marked, UPDATES))) {
-                marks.add("info=" + condition);
-            }
-        }
-    }
-
-    private String meaningOfWord(List<Integer> marked, String word) {
-        if (outcome(word) != null || word.matches("(?i)err(or)?|.*(time|deadline).*|5\\d\\d")) {
-            return outcome(word) == Outcome.FAIL ? "fail" : "info";
-        }
-        return !has(marked, "(?!read).*") ? "absent" : !has(marked, "(?!cas).*") ? "mismatch" : "info";
-    }
-
     /** Gives a meaning that has no field yet to the free field with the highest positive score. */
     private void take(String meaning, ToDoubleFunction<String> score) {
         double best = 0;
@@ -420,19 +346,15 @@ final class FieldGuesses {
         free.remove(field(meaning));
     }
 
-    private static @Nullable Outcome outcome(String word) {
+    static @Nullable Outcome outcome(String word) {
         return OutcomeWords.of(Header.plain(word));
     }
 
-    private boolean has(List<Integer> some, String functions) {
-        return some.stream().map(this::f).distinct().anyMatch(f -> f.matches(functions));
-    }
-
-    private List<Integer> reads() {
+    List<Integer> reads() {
         return where(all, r -> completes(r) && RowHistory.QUERIES.contains(f(r)));
     }
 
-    private boolean returnsData(int r) {
+    boolean returnsData(int r) {
         return completes(r) && RowHistory.QUERIES.contains(f(r)) && FieldRule.isSet(result(r));
     }
 
@@ -440,35 +362,39 @@ final class FieldGuesses {
         return get(r, get(r, "output").isEmpty() ? "value" : "output");
     }
 
-    private boolean completes(int r) {
+    boolean completes(int r) {
         return invoke.isEmpty() || !get(r, "type").equals(invoke);
     }
 
-    private String f(int r) {
+    String f(int r) {
         String f = get(invocations.getOrDefault(r, r), "f");
         return codes.getOrDefault(f, Functions.standard(f));
     }
 
-    private String field(String meaning) {
+    boolean knows(String meaning) {
+        return fields.containsKey(meaning);
+    }
+
+    String field(String meaning) {
         return fields.getOrDefault(meaning, "\n");
     }
 
-    private String get(int r, String meaning) {
+    String get(int r, String meaning) {
         return cell(r, field(meaning));
     }
 
-    private String cell(int r, String field) {
+    String cell(int r, String field) {
         return records.get(r).getOrDefault(field, "");
     }
 
-    private Set<String> contents(List<Integer> some, String field) {
+    Set<String> contents(List<Integer> some, String field) {
         return some.stream()
                 .map(r -> cell(r, field))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private static List<Integer> where(List<Integer> some, Predicate<Integer> test) {
+    static List<Integer> where(List<Integer> some, Predicate<Integer> test) {
         return some.stream().filter(test).toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.text.BadInput;
@@ -15,17 +16,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites each event or row of a file into the standard fields, as {@code --field} says. One thread, one file. */
-public final class FieldMapping {
+public final class FieldMapping implements CsvTable.Mapping {
     private static final int FIRST_NAMED_PROCESS = 1_000_000;
 
     private final List<FieldRule> rules = new ArrayList<>();
     private final @Nullable Consumer<Map<String, @Nullable Object>> observer;
     private final Set<String> seen = new HashSet<>();
+    private final Set<String> erased = new TreeSet<>();
     private final Map<List<String>, Header> headers = new HashMap<>();
     private final Map<String, Long> processes = new LinkedHashMap<>();
     private final Map<String, String> openFunctions = new HashMap<>();
@@ -60,7 +63,7 @@ public final class FieldMapping {
                 && rules.stream().anyMatch(rule -> rule.meaning().equals(meaning));
     }
 
-    /** Returns the record with standard fields, or null if the reader must skip it. */
+    @Override
     public @Nullable Map<String, @Nullable Object> apply(Map<String, @Nullable Object> record) {
         Map<String, @Nullable Object> mapped = rules.isEmpty() ? record : map(record);
         if (observer == null) {
@@ -107,7 +110,7 @@ public final class FieldMapping {
                 }
             }
         }
-        renamed.forEach((name, content) -> to.put(name, content == null ? to.get(name) : content));
+        renamed.forEach((name, content) -> overwrite(to, name, content));
         renamed.forEach(from::putIfAbsent);
         boolean isRow = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to);
         ofRows = isRow;
@@ -129,15 +132,30 @@ public final class FieldMapping {
         String f = isRow ? header.name(Column.F) : "f";
         words.stream().filter(Functions.KNOWN::contains).findFirst().ifPresent(word -> to.put(f, word));
         if (isRow) {
-            markRow(to, header, outcome(words, Functions.standard(FieldRule.text(to.get(f)))));
+            String function = Functions.standard(FieldRule.text(to.get(f)));
+            if (readsNil(to, function) && header.has(Column.VALUE)) {
+                overwrite(to, header.name(Column.VALUE), null);
+            }
+            markRow(to, header, outcome(words, function));
         } else if (!FieldRule.text(to.get("process")).equals("nemesis")) {
             markEvent(to, words);
         }
         return to;
     }
 
-    Header header(Map<String, ?> record) {
+    @Override
+    public Header header(Map<String, ?> record) {
         return headers.computeIfAbsent(List.copyOf(record.keySet()), Header::new);
+    }
+
+    private boolean readsNil(Map<String, @Nullable Object> record, String f) {
+        return record.getOrDefault("output", "") == null && has("output") && RowHistory.QUERIES.contains(f);
+    }
+
+    private void overwrite(Map<String, @Nullable Object> record, String name, @Nullable Object content) {
+        if (FieldRule.isSet(record.put(name, content)) && content == null) {
+            erased.add(BadInput.brief(name));
+        }
     }
 
     private static String outcome(List<String> words, String f) {
@@ -196,6 +214,7 @@ public final class FieldMapping {
         }
         openFunctions.put(process, f);
         event.put("f", f);
+        boolean readsNil = readsNil(event, f);
         Object output = has("output") ? event.remove("output") : null;
         Object stated = has("outcome") ? event.remove("outcome") : null;
         Object expected = has("expected") ? event.remove("expected") : null;
@@ -209,7 +228,11 @@ public final class FieldMapping {
             event.put("type", "invoke");
             return;
         }
-        if (output != null && (RowHistory.QUERIES.contains(f) || !output.equals("")) && !f.equals(Operation.WRITE)) {
+        if (readsNil) {
+            overwrite(event, "value", null);
+        } else if (output != null
+                && (RowHistory.QUERIES.contains(f) || !output.equals(""))
+                && !f.equals(Operation.WRITE)) {
             event.put("value", output);
         }
         boolean hasError =
@@ -246,6 +269,9 @@ public final class FieldMapping {
                 }
                 to.note(missing);
             }
+        }
+        for (String name : erased) {
+            to.note('"' + name + "\" is ignored where the field that --field names in its place is null");
         }
         if (notOk > 0) {
             to.note("operations to which --field gives no outcome are indeterminate: " + notOk);

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,11 +20,15 @@ final class FieldSample implements Consumer<Map<String, @Nullable Object>> {
     private final Map<Integer, Integer> shapes = new HashMap<>();
     private int read;
 
-    /** Stops the reader with an {@link IllegalArgumentException} once it has seen enough. */
+    /** This exception stops the reader once the sample has seen enough. */
+    static final class Complete extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     @Override
     public void accept(Map<String, @Nullable Object> record) {
         if (++read > MOST_READ || records.size() > 5 * FIRST) {
-            throw new IllegalArgumentException("the sample is complete");
+            throw new Complete();
         }
         Map<String, @Nullable Object> flat = new LinkedHashMap<>();
         FieldMapping.flatten("", record, FieldSample::isStruct, flat);
@@ -39,9 +44,19 @@ final class FieldSample implements Consumer<Map<String, @Nullable Object>> {
                         + (field.getKey() + (isWord ? text : text.equals("0") || text.startsWith("-"))).hashCode();
             }
         }
-        if (!texts.containsValue("nemesis") && (shapes.merge(shape, 1, Integer::sum) <= 2 || read <= FIRST)) {
+        if (!isOfNemesis(texts) && (shapes.merge(shape, 1, Integer::sum) <= 2 || read <= FIRST)) {
             records.add(texts);
         }
+    }
+
+    /** If no field has the name of a process, a record of a client is known by its function. */
+    private static boolean isOfNemesis(Map<String, String> record) {
+        return record.containsValue("nemesis")
+                && record.keySet().stream()
+                        .filter(field -> Header.columnOf(field) == Column.PROCESS)
+                        .findFirst()
+                        .map(process -> "nemesis".equals(record.get(process)))
+                        .orElseGet(() -> record.values().stream().noneMatch(Functions::isKnown));
     }
 
     /** A map under the name of a value or an error is data, unless it has fields of an operation. */

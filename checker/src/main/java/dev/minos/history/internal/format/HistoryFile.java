@@ -21,10 +21,39 @@ import java.util.zip.ZipException;
 
 /** Reads a file with the reader of its format and the rules of {@code --field}, and guesses the rules that are missing. */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
+    /**
+     * A receiver of progress that also learns how the file was read. It passes through the methods of {@code Histories}, so
+     * the public API need not carry these facts. One thread, one file.
+     */
+    public static final class Report implements LongConsumer {
+        private final LongConsumer bytesRead;
+        /** The rules that were applied, including a guessed one. */
+        public List<String> fields = List.of();
+        /** Whether the file has fields whose meaning the reader may have missed. */
+        public boolean hasIgnoredFields;
+        /** The first line whose time contradicts the order of the lines; 0 if none does. */
+        public long firstLineOutOfOrder;
+
+        public Report(LongConsumer bytesRead) {
+            this.bytesRead = bytesRead;
+        }
+
+        @Override
+        public void accept(long bytes) {
+            bytesRead.accept(bytes);
+        }
+    }
+
     /** A field that holds only names of functions is used at once; any other guess is left to the user. */
     public HistoryDraft read(LongConsumer bytesRead) throws IOException {
         try {
-            return parse(new FieldMapping(fields, null), bytesRead);
+            HistoryDraft draft = parse(new FieldMapping(fields, null), bytesRead);
+            if (bytesRead instanceof Report report) {
+                report.fields = fields;
+                report.hasIgnoredFields = draft.columns.hasIgnoredFields;
+                report.firstLineOutOfOrder = draft.columns.firstLineOutOfOrder;
+            }
+            return draft;
         } catch (HistoryFormatException refusal) {
             if (!Files.isRegularFile(file)) {
                 throw refusal;
@@ -32,12 +61,14 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
             FieldGuesses guesses = sample();
             String certain = guesses.certain();
             if (certain == null || fields.contains(certain)) {
-                String problem = String.valueOf(refusal.getMessage())
-                        .substring((refusal.file() + ":" + refusal.line() + ": ").length());
-                throw new HistoryFormatException(
-                        refusal.file(), refusal.line(), problem + FieldRule.advice(guesses.layout()));
+                String duration = guesses.duration();
+                String advice = duration == null
+                        ? FieldRule.advice(groups(guesses).get(0))
+                        : ". \"" + duration
+                                + "\" seems to hold durations, but a row needs a start time and an end time";
+                throw new HistoryFormatException(refusal.file(), refusal.line(), refusal.problem() + advice);
             }
-            HistoryDraft draft = with(certain).read(bytesRead);
+            HistoryDraft draft = with(List.of(certain)).read(bytesRead);
             draft.note("the functions are taken from \"" + BadInput.brief(certain.substring("f=".length())) + '"');
             return draft;
         }
@@ -48,11 +79,14 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
      * are. Each other group is one reading of a field that varies with the outcome.
      */
     public List<List<String>> guessFields() throws IOException {
-        FieldGuesses first = sample();
-        String certain = first.certain();
-        FieldGuesses guesses = certain == null ? first : with(certain).sample();
-        return Stream.concat(
-                        Stream.of(guesses.layout()), guesses.marks().stream().map(mark -> List.of(mark)))
+        return groups(sample());
+    }
+
+    private static List<List<String>> groups(FieldGuesses guesses) {
+        OutcomeGuesses outcomes = new OutcomeGuesses(guesses);
+        Stream<String> layout = Stream.concat(guesses.layout().stream(), outcomes.words().stream());
+        Stream<String> others = Stream.concat(guesses.clocks().stream(), outcomes.marks().stream());
+        return Stream.concat(Stream.of(layout.filter(FieldRule::isPrintable).toList()), others.map(List::of))
                 .toList();
     }
 
@@ -66,16 +100,18 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
         return format != Format.JEPSEN_TXT && format != Format.JEPSEN_LOG && format != Format.PLUME;
     }
 
-    private HistoryFile with(String rule) {
+    public HistoryFile with(List<String> rules) {
         return new HistoryFile(
-                file, options, Stream.concat(fields.stream(), Stream.of(rule)).toList());
+                file, options, Stream.concat(fields.stream(), rules.stream()).toList());
     }
 
     private FieldGuesses sample() throws IOException {
         FieldSample sample = new FieldSample();
         try {
-            parse(new FieldMapping(fields, sample), bytes -> {});
-        } catch (HistoryFormatException | IllegalArgumentException stopped) {
+            if (hasNamedFields(format())) {
+                parse(new FieldMapping(fields, sample), bytes -> {});
+            }
+        } catch (HistoryFormatException | FieldSample.Complete stopped) {
             // The records up to here are sample enough.
         }
         return new FieldGuesses(sample);
@@ -138,9 +174,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
                 case JSON -> new JsonHistoryReader(in, reading, blocks, mapping).read();
                 case CSV ->
                     RowHistory.of(
-                            CsvTable.read(in, mapping.isIdentity() ? null : mapping::apply),
-                            RowHistory.Cells.CSV,
-                            reading);
+                            CsvTable.read(in, mapping.isIdentity() ? null : mapping), RowHistory.Cells.CSV, reading);
                 case PLUME -> new PlumeReader(in, blocks).read();
             };
             if (format == Format.PORCUPINE_KV

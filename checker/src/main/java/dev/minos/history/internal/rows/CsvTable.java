@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ public final class CsvTable {
 
     private final Layout layout;
     private final @Nullable Mapping mapping;
-    private final Map<List<String>, Header> mappedHeaders = new HashMap<>();
     private final Table table;
     private final Padding padding = new Padding();
     private @Nullable Header header;
@@ -53,6 +51,9 @@ public final class CsvTable {
     public interface Mapping {
         @Nullable
         Map<String, @Nullable Object> apply(Map<String, @Nullable Object> cells);
+
+        /** Rows with the same names share one header. */
+        Header header(Map<String, ?> cells);
     }
 
     private CsvTable(Layout layout, @Nullable Mapping mapping) {
@@ -232,10 +233,7 @@ public final class CsvTable {
         }
         Map<String, @Nullable Object> fields = by.apply(named);
         if (fields != null) {
-            Row mapped = new Row(
-                    row.line(),
-                    mappedHeaders.computeIfAbsent(List.copyOf(fields.keySet()), Header::new),
-                    new ArrayList<>(fields.values()));
+            Row mapped = new Row(row.line(), by.header(fields), new ArrayList<>(fields.values()));
             mapped.cells().replaceAll(cell -> cell instanceof String text ? trimmed(text) : cell);
             padding.add(mapped, new ArrayList<>(fields.values()));
             table.add(mapped);

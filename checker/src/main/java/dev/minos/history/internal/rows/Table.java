@@ -76,7 +76,9 @@ public final class Table {
     }
 
     static String missing(Column column, String unknown) {
-        return "there is no column \"" + column.label() + "\"; expected process, f, key, value, start, end and outcome"
+        return "there is no column \"" + column.label() + '"'
+                + (column == Column.END ? " (a time, not a duration)" : "")
+                + "; expected process, f, key, value, start, end and outcome"
                 + (unknown.isEmpty()
                         ? ""
                         : " (not recognized: " + unknown + "; name one with --field " + column.label() + "=NAME)");

@@ -48,7 +48,10 @@ public final class Timeline {
         }
         for (int end = 1; end < times.length; end += 2) {
             if (times[end] != null && time(end).compareTo(time(end - 1)) < 0) {
-                throw bad(end, "that is before the start, " + texts[end - 1] + " (leave it empty if there is no end)");
+                throw bad(
+                        end,
+                        "that is before the start, " + texts[end - 1]
+                                + " (an end is a time, not a duration; leave it empty if there is no end)");
             }
         }
     }

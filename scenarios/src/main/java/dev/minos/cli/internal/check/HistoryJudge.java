@@ -98,51 +98,21 @@ public record HistoryJudge(
     }
 
     /** @param model the name of the model, or of the workload whose checker was used */
-    private record Results(String model, int keys, List<JudgedMode> modes, List<String> notes) {}
+    record Results(String model, int keys, List<JudgedMode> modes, List<String> notes) {}
 
     private static final int READS_LOOKED_AT = 100;
 
     /** The same with other options and no progress line. */
-    HistoryJudge silent(CheckOptions other) {
+    HistoryJudge silent(CheckOptions other, Depth wanted) {
+        CheckProgress none = CheckProgress.none();
         return new HistoryJudge(
-                reading,
-                fields,
-                models,
-                transactions,
-                other,
-                mode,
-                maxStaleness,
-                depth,
-                failOnVacuous,
-                CheckProgress.none());
+                reading, fields, models, transactions, other, mode, maxStaleness, wanted, failOnVacuous, none);
     }
 
     /** The same for another question. */
     HistoryJudge asking(ReadOptions read, ModelChoice model, TransactionChoice levels) {
         return new HistoryJudge(
                 read, fields, model, levels, options, mode, maxStaleness, depth, failOnVacuous, progress);
-    }
-
-    /** The results with more rules of {@code --field}; empty if the file cannot be checked with them. */
-    List<JudgedMode> trial(Path file, List<String> rules, Duration limit) {
-        List<String> all = new ArrayList<>(fields);
-        all.addAll(rules);
-        HistoryJudge other = new HistoryJudge(
-                reading,
-                all,
-                models,
-                transactions,
-                options.withTimeout(limit).withGracePeriod(Duration.ZERO),
-                mode,
-                maxStaleness,
-                Depth.TRIAL,
-                failOnVacuous,
-                CheckProgress.none());
-        try {
-            return other.byModel(file, format(file), other.read(file), null).modes();
-        } catch (IOException | IllegalArgumentException | OutOfMemoryError unfit) {
-            return List.of();
-        }
     }
 
     /** Reads a history that is not of a run. */
@@ -186,9 +156,12 @@ public record HistoryJudge(
         }
         Format format = format(content);
         boolean isRun = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
+        HistoryFile.Report report = new HistoryFile.Report(progress.reading(Files.size(content)));
         // A run's workload knows its operations by the names that it gave them.
-        History history =
-                isRun ? Histories.read(content, reading, progress.reading(Files.size(content))) : read(content);
+        History history = isRun
+                ? Histories.read(content, reading, report)
+                : Histories.readStandardized(content, reading, fields, report);
+        HistoryFile source = new HistoryFile(content, reading, report.fields);
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
@@ -203,14 +176,13 @@ public record HistoryJudge(
         } catch (MalformedTransactionException e) {
             throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            List<String> guess = run == null && isHomeMade(format)
-                    ? new HistoryFile(content, reading, fields).guessFields().get(0)
-                    : List.of();
+            List<String> guess =
+                    run == null && isHomeMade(format) ? source.guessFields().get(0) : List.of();
             throw guess.isEmpty() ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
         List<String> notes = new ArrayList<>(history.notes());
         if (run == null) {
-            UnusedInput unused = new UnusedInput(this, content, format, history);
+            UnusedInput unused = new UnusedInput(this, source, format, history, report);
             found = new Results(found.model(), found.keys(), unused.warn(found.modes()), found.notes());
             notes.addAll(unused.notes());
         }
@@ -273,7 +245,7 @@ public record HistoryJudge(
         return new Results(judge.workload().kind().word(), history.byKey().size(), judged, List.of());
     }
 
-    private Results byModel(Path file, Format format, History history, @Nullable RecordedRun run) {
+    Results byModel(Path file, Format format, History history, @Nullable RecordedRun run) {
         // Our own format claims to have tested something; a foreign file is what it is.
         boolean mustObserve = format == Format.JSONL || failOnVacuous;
         String model = transactions.model(models, history);
@@ -351,7 +323,7 @@ public record HistoryJudge(
         return reads > 0;
     }
 
-    Format format(Path file) throws IOException {
+    private Format format(Path file) throws IOException {
         return new HistoryFile(file, reading, fields).format();
     }
 

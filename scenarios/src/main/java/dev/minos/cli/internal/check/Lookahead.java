@@ -46,7 +46,8 @@ final class Lookahead implements AutoCloseable {
         this.judge = stopped
                 ? usual
                 : usual.silent(
-                        options.withTimeout(TIMEOUT).withMemoryBytes(Math.max(1, options.memoryBytes() / threads)));
+                        options.withTimeout(TIMEOUT).withMemoryBytes(Math.max(1, options.memoryBytes() / threads)),
+                        usual.depth());
     }
 
     /** The result for the next file; null if the caller must check it. */

@@ -9,14 +9,11 @@ import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.internal.result.AnomalyText;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -30,61 +27,72 @@ final class UnusedInput {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private static final List<String> NAMED = List.of("process=process");
-    private static final List<String> BY_TIME = List.of("order=time");
-    private static final String EMPTY = "that an empty string may mean an absent key";
 
-    /** Something unused, and the rules of {@code --field} that would use it. */
-    private record Unused(String what, List<String> rules) {}
+    private enum Kind {
+        PROCESSES,
+        TIMES,
+        LAYOUT,
+        OUTCOME,
+        EMPTY_STRING
+    }
+
+    /** Something unused, and the rules of {@code --field} that would use it. A field can have several such readings. */
+    private record Unused(Kind kind, String field, String what, List<String> rules) {
+        boolean hasSubjectOf(Unused other) {
+            return kind == other.kind && field.equals(other.field);
+        }
+    }
 
     private final HistoryJudge judge;
-    private final Path file;
+    private final HistoryFile file;
     private final Format format;
     private final History history;
     private final List<Unused> unused = new ArrayList<>();
-    /** The results of the trials that were made, by their rules. */
-    private final Map<List<String>, List<Validity>> trials = new HashMap<>();
+    private final FieldTrials trials = new FieldTrials();
+    private final boolean hasIgnoredFields;
 
-    UnusedInput(HistoryJudge judge, Path file, Format format, History history) throws IOException {
+    UnusedInput(HistoryJudge judge, HistoryFile file, Format format, History history, HistoryFile.Report report)
+            throws IOException {
         this.judge = judge;
         this.file = file;
         this.format = format;
         this.history = history;
+        hasIgnoredFields = report.hasIgnoredFields;
         for (Event event : history.events()) {
             if (event.type().equals("ok") && !event.process().equals("nemesis")) {
-                unused.add(new Unused(
-                        "the operations of named processes, such as the " + event.f() + " by \"" + event.process()
-                                + "\" at index " + event.index(),
-                        NAMED));
+                String what = "the operations of named processes, such as the " + event.f() + " by \"" + event.process()
+                        + "\" at index " + event.index();
+                unused.add(new Unused(Kind.PROCESSES, "process", what, NAMED));
                 break;
             }
         }
-        if (history.firstLineOutOfOrder() > 0) {
-            unused.add(new Unused(
-                    "the times, which contradict the order of the lines (first on line " + history.firstLineOutOfOrder()
-                            + ")",
-                    BY_TIME));
+        if (report.firstLineOutOfOrder > 0) {
+            String what = "the times, which contradict the order of the lines (first on line "
+                    + report.firstLineOutOfOrder + ")";
+            unused.add(new Unused(Kind.TIMES, "time", what, List.of("order=time")));
         }
-        if (history.hasIgnoredFields() && history.size() <= MAX_OPERATIONS) {
-            for (List<String> rules : new HistoryFile(file, judge.reading(), judge.fields()).guessFields()) {
+        if (hasIgnoredFields && history.size() <= MAX_OPERATIONS) {
+            for (List<String> rules : file.guessFields()) {
                 if (!rules.isEmpty() && !rules.equals(NAMED)) {
-                    unused.add(new Unused(describe(rules), rules));
+                    unused.add(guessed(rules));
                 }
             }
         }
     }
 
-    private static String describe(List<String> rules) {
+    private static Unused guessed(List<String> rules) {
         FieldRule first = FieldRule.parse(rules.get(0));
-        String names = String.join(
-                ", ",
-                rules.stream()
-                        .map(rule -> '"' + FieldRule.parse(rule).field() + '"')
-                        .distinct()
-                        .toList());
+        String names = rules.stream()
+                .map(rule -> '"' + FieldRule.parse(rule).field() + '"')
+                .distinct()
+                .collect(Collectors.joining(", "));
         if (first.content() == null) {
-            return (first.meaning().equals("order") ? "the times in " : "the meaning of ") + names;
+            String what = first.meaning().equals("order") ? "the times in " : "the meaning of ";
+            return new Unused(Kind.LAYOUT, first.field(), what + names, rules);
         }
-        return "".equals(first.content()) ? EMPTY : "how " + names + " varies with the outcome";
+        return "".equals(first.content())
+                ? new Unused(Kind.EMPTY_STRING, first.field(), "that an empty string may mean an absent key", rules)
+                : new Unused(Kind.OUTCOME, first.field(), "how " + names + " varies with the outcome", rules);
     }
 
     /** Call it after {@link #warn}: what has a warning gets no note. */
@@ -92,11 +100,11 @@ final class UnusedInput {
         List<String> notes = new ArrayList<>();
         for (Unused each : unused) {
             if (isReported(each)) {
-                notes.add(AnomalyText.plain("the check ignores " + each.what() + doubt(each)));
+                notes.add(AnomalyText.plain("the check ignores " + describe(each)));
             }
         }
         if (HistoryJudge.isHomeMade(format)) {
-            if (history.hasIgnoredFields() && history.size() > MAX_OPERATIONS) {
+            if (hasIgnoredFields && history.size() > MAX_OPERATIONS) {
                 notes.add(
                         "the history is too long to try whether its ignored fields would change the verdict; see --field");
             }
@@ -106,21 +114,16 @@ final class UnusedInput {
     }
 
     private boolean isReported(Unused each) {
-        return HistoryJudge.isHomeMade(format)
-                ? !each.what().equals(EMPTY)
-                : each.rules().equals(NAMED);
+        return HistoryJudge.isHomeMade(format) ? each.kind() != Kind.EMPTY_STRING : each.kind() == Kind.PROCESSES;
     }
 
-    /** Says why no trial has shown that the verdict stays; empty if one has, or if the format allows none. */
-    private String doubt(Unused each) {
-        List<Validity> results = trials.get(each.rules());
-        String option = FieldRule.option(each.rules());
-        if (!HistoryFile.hasNamedFields(format)) {
-            return "";
-        } else if (results == null || results.contains(Validity.UNKNOWN)) {
-            return ". The verdict with " + option + " was not determined";
-        }
-        return results.isEmpty() ? ". That may matter, but the file cannot be checked with " + option : "";
+    /** Whether the format allows a trial, but none has shown that the verdict stays. */
+    private boolean isInDoubt(Unused each) {
+        return HistoryFile.hasNamedFields(format) && !trials.isDecided(each.rules());
+    }
+
+    private String describe(Unused each) {
+        return each.what() + (isInDoubt(each) ? ". " + trials.doubt(each.rules()) : "");
     }
 
     /** The same results, with warnings about what reverses them and about operations and times that could not be tried. */
@@ -133,10 +136,8 @@ final class UnusedInput {
             warnOfReversals(warned);
         }
         for (Unused each : List.copyOf(unused)) {
-            if (List.of(NAMED, BY_TIME).contains(each.rules())
-                    && isReported(each)
-                    && !doubt(each).isEmpty()) {
-                warned.replaceAll(mode -> warned(mode, each.what() + doubt(each)));
+            if ((each.kind() == Kind.PROCESSES || each.kind() == Kind.TIMES) && isReported(each) && isInDoubt(each)) {
+                warned.replaceAll(mode -> warned(mode, describe(each)));
                 unused.remove(each);
             }
         }
@@ -171,10 +172,11 @@ final class UnusedInput {
             // Less certainty cannot convict.
             boolean staysValid =
                     rules.get(0).startsWith("info=") && open.stream().noneMatch(JudgedMode::violated);
-            List<JudgedMode> results = staysValid ? open : judge.trial(file, rules, Duration.ofNanos(left));
-            trials.put(
+            List<JudgedMode> results = trials.run(
                     rules,
-                    results.stream().map(other -> other.check().validity()).toList());
+                    () -> staysValid
+                            ? open
+                            : FieldTrials.check(judge, file.with(rules), format, Duration.ofNanos(left)));
             for (JudgedMode other : results) {
                 for (JudgedMode mode : List.copyOf(open)) {
                     if (mode.result().mode().equals(other.result().mode())
@@ -189,7 +191,7 @@ final class UnusedInput {
                                         mode,
                                         what + ". With " + FieldRule.option(rules) + " the history is " + verdict));
                         open.remove(mode);
-                        unused.removeIf(each -> what.contains(each.what()));
+                        unused.removeIf(each -> used.stream().anyMatch(each::hasSubjectOf));
                     }
                 }
             }

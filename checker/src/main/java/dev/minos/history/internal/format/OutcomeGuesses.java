@@ -1,0 +1,126 @@
+package dev.minos.history.internal.format;
+
+import static dev.minos.history.internal.format.FieldGuesses.MOST_WORDS;
+import static dev.minos.history.internal.format.FieldGuesses.UPDATES;
+import static dev.minos.history.internal.format.FieldGuesses.outcome;
+import static dev.minos.history.internal.format.FieldGuesses.where;
+
+import dev.minos.history.Outcome;
+import dev.minos.history.internal.rows.Header;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Guesses which words and flags of a file state outcomes, as rules of {@code --field}. One thread, one file. */
+final class OutcomeGuesses {
+    private final FieldGuesses layout;
+    private final List<String> marks = new ArrayList<>();
+
+    OutcomeGuesses(FieldGuesses layout) {
+        this.layout = layout;
+        if (!layout.knows("f")) {
+            return;
+        }
+        layout.free.forEach(this::mark);
+        if (has(where(layout.all, r -> layout.get(r, "outcome").equalsIgnoreCase("false")), "(?!read|cas).*")) {
+            marks.add("info=" + layout.field("outcome") + ":false");
+        }
+        String result = layout.field(layout.knows("output") ? "output" : "value");
+        if (marks.stream().noneMatch(mark -> mark.startsWith("absent"))
+                && layout.reads().stream()
+                        .anyMatch(r -> "".equals(layout.records.get(r).get(result)))) {
+            marks.add("absent=" + result + ":");
+        }
+    }
+
+    /** The rules for fields that vary with the outcome. The likeliest rule of a field comes first. */
+    List<String> marks() {
+        return marks;
+    }
+
+    /** The rules for the unknown words in the field of outcomes. */
+    List<String> words() {
+        List<String> rules = new ArrayList<>();
+        for (String word : layout.contents(layout.all, layout.field("outcome")).stream()
+                .limit(MOST_WORDS)
+                .toList()) {
+            if (outcome(word) == null) {
+                List<Integer> marked =
+                        where(layout.all, r -> layout.get(r, "outcome").equals(word));
+                rules.add((marked.stream().anyMatch(layout::returnsData) ? "ok" : meaningOfWord(marked, word)) + "="
+                        + layout.field("outcome") + ":" + word);
+            }
+        }
+        return layout.knows("f") ? rules : List.of();
+    }
+
+    /** A field varies with the outcome if all reads that returned data agree in it, and some other operations differ. */
+    private void mark(String field) {
+        List<Integer> completed = where(layout.all, layout::completes);
+        Set<String> words = layout.contents(completed, field);
+        Set<String> usual = layout.contents(where(layout.all, layout::returnsData), field);
+        boolean isUsuallySet = usual.stream().anyMatch(FieldRule::isSet);
+        if (words.stream().allMatch(word -> word.matches("(?i)true|false|0|1"))
+                || (!isUsuallySet && words.size() > MOST_WORDS)) {
+            List<Integer> set = where(completed, r -> FieldRule.isSet(layout.cell(r, field)));
+            List<Integer> unset = where(completed, r -> !FieldRule.isSet(layout.cell(r, field)));
+            Outcome named = outcome(field.substring(field.lastIndexOf('.') + 1));
+            if (named == Outcome.INFO || named == Outcome.FAIL) {
+                marks.addAll(set.isEmpty() ? List.of() : List.of(Header.plain(named.name()) + "=" + field));
+            } else if (field.matches("(?i).*(found|exists?|present|missing|absent)")) {
+                // Taking such a flag for a timeout would excuse a lost key.
+                boolean isNegative = field.matches("(?i).*(not.*|missing|absent)");
+                if (has(isNegative ? set : unset, "read|dequeue")) {
+                    marks.add("absent=" + field + (isNegative ? "" : ":false"));
+                }
+            } else if (!words.isEmpty()) {
+                if (has(unset, "cas")
+                        && (has(set, "cas") || set.isEmpty())
+                        && (isUsuallySet || !has(set, "(?!cas).*"))) {
+                    marks.add("mismatch=" + field + ":false");
+                }
+                flag(field + ":false", unset, set);
+                flag(field, set, unset);
+            }
+        } else if (words.size() <= MOST_WORDS
+                && usual.size() <= 1
+                && 2
+                                * where(
+                                                completed,
+                                                r -> usual.contains(layout.cell(r, field))
+                                                        || layout.cell(r, field).isEmpty())
+                                        .size()
+                        >= completed.size()) {
+            words.stream()
+                    .filter(word -> !usual.contains(word) && FieldRule.isPrintable(word))
+                    .forEach(word -> marks.add(meaningOfWord(
+                                    where(completed, r -> layout.cell(r, field).equals(word)), word)
+                            + "=" + field + ":"
+                            + word));
+        }
+    }
+
+    /** A flag that tells some updates from others is about their fate; one that tells only reads apart is about the key. */
+    private void flag(String condition, List<Integer> marked, List<Integer> others) {
+        if (marked.stream().noneMatch(layout::returnsData)) {
+            boolean splits = has(marked, UPDATES) && has(others, UPDATES);
+            if (!splits && has(marked, "read|dequeue")) {
+                marks.add("absent=" + condition);
+            }
+            if (splits || (!marked.isEmpty() && !others.isEmpty() && !has(marked, UPDATES))) {
+                marks.add("info=" + condition);
+            }
+        }
+    }
+
+    private String meaningOfWord(List<Integer> marked, String word) {
+        if (outcome(word) != null || word.matches("(?i)err(or)?|.*(time|deadline).*|5\\d\\d")) {
+            return outcome(word) == Outcome.FAIL ? "fail" : "info";
+        }
+        return !has(marked, "(?!read).*") ? "absent" : !has(marked, "(?!cas).*") ? "mismatch" : "info";
+    }
+
+    private boolean has(List<Integer> some, String functions) {
+        return some.stream().map(layout::f).distinct().anyMatch(f -> f.matches(functions));
+    }
+}

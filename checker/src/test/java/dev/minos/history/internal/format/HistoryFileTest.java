@@ -1,0 +1,42 @@
+package dev.minos.history.internal.format;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.minos.history.Histories;
+import dev.minos.history.ReadOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HistoryFileTest {
+    private static final String TABLE = "what,value,start,end\nput,a,1,2\n";
+
+    @Test
+    void theReportKeepsTheGuessedRule(@TempDir Path directory) throws IOException {
+        HistoryFile.Report report = new HistoryFile.Report(bytes -> {});
+        Histories.readStandardized(Files.writeString(directory.resolve("h"), TABLE), ReadOptions.detect(), report);
+        assertEquals(List.of("f=what"), report.fields);
+    }
+
+    @Test
+    void anErrorIsNotTakenForTheEndOfTheSample(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("h"), TABLE);
+        HistoryFile source = new HistoryFile(file, ReadOptions.detect(), List.of("no rule"));
+        assertThrows(IllegalArgumentException.class, source::guessFields);
+    }
+
+    @Test
+    void aFullSampleEndsTheRead(@TempDir Path directory) throws IOException {
+        StringBuilder rows = new StringBuilder();
+        for (int row = 0; row < 6 * FieldSample.FIRST; row++) {
+            rows.append("put,").append((char) (0x4E00 + row)).append(",1,2\n");
+        }
+        Path file = Files.writeString(directory.resolve("h"), "what,val,start,end\n" + rows + "no function,a,1,2\n");
+        HistoryFile source = new HistoryFile(file, ReadOptions.detect(), List.of());
+        assertEquals(List.of(List.of("f=what")), source.guessFields());
+    }
+}
