@@ -12,9 +12,9 @@ import tempfile
 from pathlib import Path
 
 import pages
+from planted import SEEDS
+from trials import DATA, ROOT
 
-HOME = Path(__file__).resolve().parent.parent
-DATA = HOME / "evidence" / "data"
 RECORD = DATA / "build.json"
 
 # Arguments of `planted-bugs/hunt search`. A trial that an earlier line has run is not run again.
@@ -24,14 +24,12 @@ SEARCHES = (
     "--parts alarms --limit 180 none paxos-none txn-none",
     "--parts alarms --limit 240 minos etcd",
     "--parts benchmark --set-aside --seed 101 --replays 5",
-    "--parts benchmark --set-aside --seed 102",
-    "--parts benchmark --set-aside --seed 103",
     "--parts benchmark --seed 101 raft txn",
 )
 
 
 def output(*command: str) -> str:
-    return subprocess.run(command, cwd=HOME, check=True, text=True, capture_output=True).stdout.strip()
+    return subprocess.run(command, cwd=ROOT, check=True, text=True, capture_output=True).stdout.strip()
 
 
 def machine() -> str:
@@ -40,15 +38,22 @@ def machine() -> str:
     return f"{len(os.sched_getaffinity(0))} cores, {memory:.0f} GiB and {java}"
 
 
-def choose(revision: str | None, work: Path) -> str:
+def note(**fields: object) -> None:
+    RECORD.write_text(json.dumps((json.loads(RECORD.read_text()) if RECORD.exists() else {}) | fields) + "\n")
+
+
+def choose(revision: str | None, seeds: int | None, work: Path) -> str:
     """Returns the commit to measure. The data of any other moves away, so that no page mixes two builds."""
     earlier = json.loads(RECORD.read_text()) if RECORD.exists() else {}
     commit = output("git", "rev-parse", "--short=8", "--verify", (revision or earlier.get("commit", "HEAD")) + "^0")
     if commit != earlier.get("commit"):
-        if DATA.exists():
-            shutil.move(DATA, tempfile.mkdtemp(prefix="data-", dir=work))
-        DATA.mkdir()
-        RECORD.write_text(json.dumps({"commit": commit, "machine": machine()}) + "\n")
+        aside = tempfile.mkdtemp(prefix="data-", dir=work)
+        for file in filter(Path.exists, (DATA / "search.jsonl", DATA / "writes.tsv", RECORD)):
+            shutil.move(file, aside)
+        DATA.mkdir(exist_ok=True)
+        note(commit=commit, machine=machine())
+    if seeds:
+        note(seeds=seeds, complete=False)
     return commit
 
 
@@ -74,14 +79,15 @@ def measure(build: Path, work: Path, lock: int) -> int:
         options = [*tuning, "-Drounds=9", f"-Dresults={writes}", "-cp", classes]
         subprocess.run(["java", *options, benchmark, "./minos", "etcd"], cwd=build, check=True)
     worst = 0
-    for arguments in SEARCHES:
+    further = SEEDS[1:json.loads(RECORD.read_text()).get("seeds")]
+    for arguments in *SEARCHES, *(f"--parts benchmark --set-aside --seed {seed}" for seed in further):
         files = ["--results", str(DATA / "search.jsonl"), "--out", str(work / "trials")]
         # The search holds the lock too, in case it outlives this script.
         search = subprocess.run(["planted-bugs/hunt", "search", *arguments.split(), *files], cwd=build, pass_fds=[lock])
         if search.returncode != 1:
             search.check_returncode()
         worst = max(worst, search.returncode)
-    RECORD.write_text(json.dumps(json.loads(RECORD.read_text()) | {"complete": True}) + "\n")
+    note(complete=True)
     return worst
 
 
@@ -89,7 +95,9 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("commit", nargs="?", help="default: the commit of the present data, or else HEAD")
     parser.add_argument("--pages", action="store_true", help="measure nothing; write the pages from the data")
-    parser.add_argument("--work", type=Path, default=HOME / "runs" / "evidence", help="for the build and the runs")
+    parser.add_argument("--seeds", type=int, choices=range(1, len(SEEDS) + 1),
+                        help="number of seeds for each bug that is set aside; default: as before, or 3 on a new commit")
+    parser.add_argument("--work", type=Path, default=ROOT / "runs" / "evidence", help="for the build and the runs")
     options = parser.parse_args()
     code = 0
     try:
@@ -99,7 +107,7 @@ def main() -> int:
             options.work.mkdir(parents=True, exist_ok=True)
             lock = os.open(options.work / "lock", os.O_CREAT | os.O_WRONLY)
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            commit = choose(options.commit, options.work)
+            commit = choose(options.commit, options.seeds, options.work)
             work = options.work.resolve() / commit
             code = measure(freeze(commit, work), work, lock)
     except BlockingIOError:
@@ -112,7 +120,7 @@ def main() -> int:
         parser.exit(3, f"measure.py: '{' '.join(error.cmd)}' failed: {said}\n")
     if not RECORD.exists():
         parser.exit(3, "measure.py: nothing has been measured yet.\n")
-    pages.write(DATA, HOME / "docs" / "evidence")
+    pages.write(DATA, ROOT / "docs" / "evidence")
     return code
 
 

@@ -1,7 +1,6 @@
-"""Reads what a search found, tells a row's bug from other findings, and makes the table."""
+"""Tells a row's bug from other findings, and makes the table."""
 
 import functools
-import json
 import re
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,44 +14,28 @@ Result = dict[str, Any]
 LIMIT_SECONDS = 600
 
 
-def read_search(store: Store, out: Path, work: Path) -> Result:
-    """What the journal of a search says so far; docs/reference/run-files.md has its format."""
-    result: Result = {"directory": str(out.relative_to(work)), "seed": None, "episodes": 0, "passed": 0}
-    findings: dict[str, Result] = {}
-    for journal in out.glob("search-*/journals/*.jsonl"):
-        # The last line is empty, or is still being written.
-        for entry in map(json.loads, journal.read_bytes().split(b"\n")[:-1]):
-            if "start" in entry:
-                result["seed"] = entry["start"]["seed"]
-            elif "episode" in entry:
-                result["episodes"] += 1
-                result["passed"] += entry["episode"]["conclusion"] == "expected"
-            elif "finding" in entry:
-                findings[entry["finding"]["run"]] = _finding(entry["finding"], journal.parent.parent, work)
-    return with_logs(store, result | {"findings": list(findings.values())}, work)
+def upgraded(line: Result) -> Result:
+    """Converts a line that release 0.4.0 wrote. Its findings must then be judged again."""
+    if "row" not in line:
+        return line
+    rest = dict(line)
+    return {"part": rest.pop("side").upper(), "subject": rest.pop("row"), "tags": [], "limit": LIMIT_SECONDS,
+            "found": [], "unrelated": rest.pop("findings"),
+            "episodes": {"all": rest.pop("episodes"), "passed": rest.pop("passed")}} | rest
 
 
-def _finding(finding: Result, search: Path, work: Path) -> Result:
-    run = search / finding["run"]
-    reproduction = finding["reproduction"]
-    return {
-        "key": finding["key"],
-        "description": finding["description"],
-        "sentence": finding["sentence"],
-        "run": str(run.relative_to(work)),
-        "seconds": round(finding["afterMillis"] / 1000),
-        "faults": [] if reproduction["withoutFaults"] else reproduction["plan"],
-        "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"]),
-    }
-
-
-def with_logs(store: Store, result: Result, work: Path) -> Result:
-    """Notes in each finding whether its logs match the row's pattern, unless it has been judged by that pattern."""
+def judge(store: Store, findings: list[Result], work: Path) -> tuple[list[Result], list[Result]]:
+    """Returns the findings of the row's bug, and the others. Logs are read only for a new pattern."""
     pattern = store.keys.get("shows", {}).get("log")
-    return result | {"findings": [
-        finding if pattern is None or pattern == finding.get("pattern")
-        else finding | {"pattern": pattern, "logged": _is_logged(pattern, work / finding["run"])}
-        for finding in result["findings"]]}
+    findings = [finding if pattern is None or pattern == finding.get("pattern")
+                else finding | {"pattern": pattern, "logged": _is_logged(pattern, work / finding["run"])}
+                for finding in findings]
+    return [f for f in findings if is_the_bug(store, f)], [f for f in findings if not is_the_bug(store, f)]
+
+
+def judged_again(store: Store, result: Result, work: Path) -> Result:
+    found, unrelated = judge(store, result["found"] + result["unrelated"], work)
+    return result | {"found": found, "unrelated": unrelated}
 
 
 # A running search is read every few seconds, and the logs of a kept episode do not change.
@@ -89,30 +72,33 @@ NOT_SEARCHED = Outcome("not searched", [], 0)
 
 def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozenset()) -> Outcome:
     """`hiding` has the keys of the bug in the subject. Another finding with such a key would hide it in a control."""
-    own = [r for r in results if (r["row"], r["side"], r["version"]) == (store.row, store.side, store.label())]
+    own = [r for r in results
+           if (r["subject"], r["part"].lower(), r["version"]) == (store.row, store.side, store.label())]
     if not own:
         return NOT_SEARCHED
     times, tested = [], []
     others: dict[str, str] = {}
     for result in own:
-        hits = [finding["seconds"] for finding in result["findings"] if is_the_bug(store, finding)]
-        others |= {f["key"]: f["description"] for f in result["findings"] if not is_the_bug(store, f)}
+        hits = [round(finding["seconds"]) for finding in result["found"]]
+        others |= {finding["key"]: finding["description"] for finding in result["unrelated"]}
+        counts = result["episodes"]
         if hits:
             times.append(min(hits))
-        elif any(finding["key"] in hiding for finding in result["findings"]):
+        elif any(finding["key"] in hiding for finding in result["unrelated"]):
             continue
         # A finding gives exit code 1 however little else was tested, so the search's own minimum is applied here.
-        elif result["exit"] == 0 or result["exit"] == 1 and result["passed"] >= max(3, result["episodes"] / 3):
-            tested.append(result["seconds"])
+        elif result["exit"] == 0 or result["exit"] == 1 and counts["passed"] >= max(3, counts["all"] / 3):
+            tested.append(round(result["seconds"]))
     if times:
         text = f"found after {', '.join(map(str, sorted(times)))} s, in {len(times)} of {len(own)} searches"
     else:
-        passed, episodes, seconds = (sum(r[field] for r in own) for field in ("passed", "episodes", "seconds"))
+        passed, episodes = (sum(r["episodes"][field] for r in own) for field in ("passed", "all"))
+        seconds = sum(round(result["seconds"]) for result in own)
         failed = all(result["exit"] > 2 for result in own)
         verdict = "not found" if "shows" in store.keys else "searched"
         text = (f"{verdict if tested else 'the testbed failed' if failed else 'too little was tested'}: "
                 f"{passed} of {episodes} episodes passed in {seconds} s")
-    keys = frozenset(f["key"] for result in own for f in result["findings"] if is_the_bug(store, f))
+    keys = frozenset(f["key"] for result in own for f in result["found"])
     # What follows a quotation mark is a piece of a log, which is too long for a table.
     brief = dict.fromkeys(other.partition(' "')[0] for other in others.values())
     return Outcome(text + "".join(f"; other finding: {other}" for other in brief),

@@ -2,10 +2,7 @@
 """Runs `minos search` on published releases of real stores, and makes a table of the results. See README.md."""
 
 import argparse
-import json
 import os
-import signal
-import subprocess
 import sys
 import tempfile
 import time
@@ -14,15 +11,8 @@ from pathlib import Path
 import results
 from stores import ROOT, Problem, Row, Store, install, read_rows
 
-
-class Stop:
-    """Notes a signal, so that the running search ends in order and is recorded."""
-
-    requested = False
-
-    @classmethod
-    def request(cls, *_: object) -> None:
-        cls.requested = True
+sys.path.append(str(Path(__file__).resolve().parent.parent / "evidence"))
+import trials  # noqa: E402
 
 
 def search(store: Store, arguments: argparse.Namespace) -> results.Result:
@@ -31,37 +21,28 @@ def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     options = ["--time", arguments.time, *store.options()]
     options += ["--seed", str(arguments.seed)] if arguments.seed is not None else []
     print(f"{store.row}, {store.side} ({store.label()}): {out}", flush=True)
-    started = time.monotonic()
-    command = [str(ROOT / "minos"), "search", "--system", "system.yaml", "--out", str(out), *options]
+    trial = trials.Trial([str(ROOT / "minos")], "system.yaml", arguments.work, out, environment, directory)
 
     def is_found() -> bool:
-        return any(results.is_the_bug(store, f) for f in results.read_search(store, out, arguments.work)["findings"])
+        latest = {entry["run"]: entry for entry in trials.journal(out, "finding")}
+        findings = [trial.finding(entry, out) for entry in latest.values()]
+        trial.found, trial.unrelated = results.judge(store, findings, arguments.work)
+        return bool(trial.found)
 
-    # In a process group of its own, because a signal that also reached the nodes would look like their crash.
-    with (out / "output").open("w") as output, \
-            subprocess.Popen(command, cwd=directory, env=environment, stdin=subprocess.DEVNULL, stdout=output,
-                             stderr=output, process_group=0) as minos:
-        try:
-            while minos.poll() is None and not Stop.requested and not is_found():
-                time.sleep(2)
-        finally:
-            minos.terminate()
-            minos.wait()
-    result = results.read_search(store, out, arguments.work)
-    if minos.returncode not in (0, 1, 2, 3) and not is_found():
-        raise Problem(f"Minos ended with exit code {minos.returncode}, so nothing is recorded. See {out / 'output'}")
-    commit = subprocess.run(["git", "describe", "--always", "--dirty"], cwd=ROOT, capture_output=True, text=True)
-    return {"row": store.row, "side": store.side, "version": store.label(), "minos": commit.stdout.strip(),
-            "options": options, "exit": minos.returncode, "seconds": round(time.monotonic() - started),
-            "load": round(os.getloadavg()[0], 1)} | result
+    trial.search(options, out, is_done=is_found)
+    if not is_found() and trial.exit not in (0, 1, 2, 3):
+        raise Problem(f"Minos ended with exit code {trial.exit}, so nothing is recorded. See {out / 'output'}")
+    seed = next((start["seed"] for start in trials.journal(out, "start")), None)
+    return trial.record(part=store.side.upper(), subject=store.row, tags=[], seed=seed, limit=results.LIMIT_SECONDS,
+                        version=store.label(), options=options)
 
 
 def parser(names: list[str]) -> argparse.ArgumentParser:
     top = argparse.ArgumentParser(description=__doc__)
     top.add_argument("--work", type=lambda path: Path(path).resolve(), default=ROOT / "runs" / "track-record",
                      help="directory for the stores and their searches; default: runs/track-record")
-    top.add_argument("--results", type=Path, default=Path(__file__).with_name("results.jsonl"),
-                     help="file to which each search adds a line; default: track-record/results.jsonl")
+    top.add_argument("--results", type=Path, default=trials.DATA / "track-record.jsonl",
+                     help="file to which each search adds a line; default: evidence/data/track-record.jsonl")
     commands = top.add_subparsers(dest="command", required=True)
     commands.add_parser("list", help="list the rows, and check that their edits still apply")
     commands.add_parser("table", help="print the table of all results")
@@ -94,10 +75,10 @@ def main() -> int:
             store.system_file()
             print(f"{store.row:20}{store.side:9}{store.keys['system']} {store.label()}")
     elif arguments.command == "table":
-        lines = arguments.results.read_text().splitlines() if arguments.results.exists() else []
-        stores = {(store.row, store.side): store for row in rows.values() for store in sides(row, None)}
-        recorded = [results.with_logs(stores[r["row"], r["side"]], r, arguments.work)
-                    for r in map(json.loads, lines) if (r["row"], r["side"]) in stores]
+        stores = {(store.row, store.side.upper()): store for row in rows.values() for store in sides(row, None)}
+        recorded = [results.judged_again(stores[r["subject"], r["part"]], r, arguments.work)
+                    for r in map(results.upgraded, trials.read(arguments.results))
+                    if (r["subject"], r["part"]) in stores]
         print(results.table(list(rows.values()), recorded))
     elif arguments.command == "minos":
         [store] = sides(rows[arguments.row], "control" if arguments.control else "subject")
@@ -105,16 +86,14 @@ def main() -> int:
         os.chdir(directory)
         os.execve(ROOT / "minos", [ROOT / "minos", *arguments.words, "--system", "system.yaml"], environment)
     else:
-        for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
-            if signal.getsignal(number) != signal.SIG_IGN:
-                signal.signal(number, Stop.request)
+        trials.Stop.listen()
         return max([each(store, arguments) for name in arguments.rows for store in sides(rows[name], arguments.only)])
     return 0
 
 
 def each(store: Store, arguments: argparse.Namespace) -> int:
     """Installs or searches one store. Its failure does not end a long series."""
-    if Stop.requested:
+    if trials.Stop.number:
         return 130
     try:
         if arguments.command == "install":
@@ -124,10 +103,9 @@ def each(store: Store, arguments: argparse.Namespace) -> int:
     except (Problem, OSError) as problem:
         print(problem, file=sys.stderr)
         return 3
-    with arguments.results.open("a") as file:
-        print(json.dumps(result), file=file)
+    trials.append(arguments.results, result)
     print("  " + results.outcome(store, [result]).text, flush=True)
-    return 130 if Stop.requested else 3 if result["exit"] == 3 else 0
+    return 130 if trials.Stop.number else 3 if result["exit"] == 3 else 0
 
 
 if __name__ == "__main__":

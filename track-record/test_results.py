@@ -5,7 +5,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from results import Result, is_the_bug, outcome, table, with_logs
+from results import Result, is_the_bug, judge, judged_again, outcome, table, upgraded
 from stores import Problem, Store, read_rows
 
 ROWS = read_rows()
@@ -18,8 +18,10 @@ CRASH = LOSS | {"key": "exit/2", "description": "a node exits"}
 
 
 def searched(store: Store, *findings: Result, **changes: int) -> Result:
-    return {"row": store.row, "side": store.side, "version": store.label(), "exit": 1 if findings else 0,
+    """The result starts in the format of 0.4.0, so every test also covers its conversion."""
+    line = {"row": store.row, "side": store.side, "version": store.label(), "exit": 1 if findings else 0,
             "seconds": 600, "episodes": 30, "passed": 25, "findings": list(findings)} | changes
+    return judged_again(store, upgraded(line), Path())
 
 
 class ResultsTest(unittest.TestCase):
@@ -66,16 +68,16 @@ class ResultsTest(unittest.TestCase):
 
     def test_a_finding_is_judged_again_by_a_changed_log_pattern(self) -> None:
         store = ROWS["etcd-11888"].subject
-        old = searched(store, CRASH | {"run": "kept", "pattern": "another pattern"})
+        old = [CRASH | {"run": "kept", "pattern": "another pattern"}]
         with tempfile.TemporaryDirectory() as name:
             work = Path(name)
             with self.assertRaises(Problem):
-                with_logs(store, old, work)
+                judge(store, old, work)
             (work / "kept/nodes/n1").mkdir(parents=True)
             (work / "kept/nodes/n1/node.log").write_text("panic: state.commit 9 is out of range [1, 5]\n")
-            new = with_logs(store, old, work)
-        self.assertTrue(is_the_bug(store, new["findings"][0]))
-        self.assertEqual(new, with_logs(store, new, work / "deleted"))
+            new, _ = judge(store, old, work)
+        self.assertTrue(is_the_bug(store, new[0]))
+        self.assertEqual((new, []), judge(store, new, work / "deleted"))
 
     def test_searches_add_up_and_other_findings_are_named(self) -> None:
         results = [searched(ETCD.subject, LOSS), searched(ETCD.subject, CRASH), searched(CONTROL, LOSS)]

@@ -1,9 +1,18 @@
 package dev.minos.bugs.search;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Catalogue;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Timing;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -15,6 +24,9 @@ import java.util.stream.IntStream;
  */
 final class JepsenNemesis {
     static final int NODES = 5;
+
+    /** This is Jepsen's default time limit of a test. */
+    private static final Duration TEST = Duration.ofSeconds(60);
 
     private static final long LONGEST_GAP_MILLIS = 20_000;
     private static final List<String> PARTITIONS =
@@ -29,6 +41,23 @@ final class JepsenNemesis {
     private JepsenNemesis(long seed, Duration length) {
         this.random = new SplittableRandom(seed);
         this.length = length.toMillis();
+    }
+
+    /** Returns the test with this number, from 1. It has the search's clients of registers, which any store serves. */
+    static Scenario test(long seed, long number) {
+        Repertoire repertoire = Repertoire.complete(Catalogue::scenario).withFaults(List.of());
+        Generator generator = new Generator(repertoire, seed);
+        ClusterSettings cluster = new ClusterSettings(NODES, Map.of(), Set.of());
+        long tests = 0;
+        for (long episode = 1; ; episode++) {
+            Generator.Episode drawn = generator.episode(episode, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, 1);
+            if (drawn.workload().equals(repertoire.mainWorkload()) && ++tests >= number) {
+                return ScenarioBuilder.of(drawn.scenario(), draft -> {
+                    draft.plan = plan(drawn.scenario().seedOr(seed), TEST);
+                    draft.timing = new Timing(Duration.ZERO, TEST, Duration.ofSeconds(1));
+                });
+            }
+        }
     }
 
     static Plan plan(long seed, Duration length) {

@@ -1,4 +1,4 @@
-/** Measures {@code minos search} for {@code evidence/measure.py}. */
+/** Supports {@code evidence/planted.py}, which measures {@code minos search}. */
 @NullMarked
 package dev.minos.bugs.search;
 

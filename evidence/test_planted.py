@@ -1,0 +1,46 @@
+"""Run with: python3 -m unittest discover evidence"""
+
+import tempfile
+import unittest
+from pathlib import Path
+
+import trials
+from planted import exit_code, measure, parse
+from subjects import Subject
+
+MISTAKE = Subject("snapshot-merged", store="raft")
+
+
+def record(part: str, passed: int, *found: str) -> trials.Record:
+    return {"part": part, "episodes": {"passed": passed}, "found": [{"description": each} for each in found]}
+
+
+class PlantedTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_a_finding_counts_only_if_its_own_cluster_made_the_mistake(self) -> None:
+        run = self.home / "episode-3"
+        (run / "nodes/n1").mkdir(parents=True)
+        (run / "nodes/n1/cluster.log").write_text("INFO starting n1, boot 123\n")
+        self.assertFalse(MISTAKE.explains(run, self.home, list))
+        (self.home / "decisions.txt").write_text("12\n")
+        self.assertFalse(MISTAKE.explains(run, self.home, list))
+        self.assertTrue(MISTAKE.control().explains(run, self.home, list))
+        (self.home / "decisions.txt").write_text("12\n123\n")
+        self.assertTrue(MISTAKE.explains(run, self.home, list))
+
+    def test_a_failed_search_is_recorded_as_a_miss_and_not_run_again(self) -> None:
+        options = parse([f"--out={self.home}", f"--results={self.home}/results.jsonl"])
+        first = measure("BENCHMARK", MISTAKE, 101, options, lambda _: ["false"])
+        self.assertEqual(1, exit_code([first]))
+        self.assertEqual(first, measure("BENCHMARK", MISTAKE, 101, options, self.fail))
+        self.assertEqual([first], trials.read(options.results))
+
+    def test_false_alarms_untested_stores_and_many_misses_fail(self) -> None:
+        hit, miss = record("PLANTED", 0, "loss"), record("PLANTED", 5)
+        known = record("ALARMS", 5, "panic: failed to find local ID")
+        self.assertEqual(0, exit_code([*[hit] * 9, miss, known, record("BENCHMARK", 5)]))
+        self.assertEqual(1, exit_code([*[hit] * 8, miss]))
+        for bad in record("ALARMS", 5, "loss"), record("CONTROLS", 0), record("SCENARIOS", 5), record("REAL", 0):
+            self.assertEqual(1, exit_code([bad]), bad)

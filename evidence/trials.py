@@ -1,0 +1,122 @@
+"""Runs and records trials, each an attempt to find a bug in one store. README.md has the format of the records."""
+
+import json
+import math
+import os
+import signal
+import subprocess
+import time
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).resolve().parent.parent
+DATA = ROOT / "evidence" / "data"
+GRACE_SECONDS = 300
+
+Record = dict[str, Any]
+
+
+class Stop:
+    """Notes a signal, so that the running command ends in order."""
+
+    number = 0
+
+    @classmethod
+    def listen(cls) -> None:
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
+            if signal.getsignal(number) != signal.SIG_IGN:
+                signal.signal(number, lambda received, _: setattr(cls, "number", received))
+
+
+def read(file: Path) -> list[Record]:
+    return [json.loads(line) for line in file.read_text().splitlines()] if file.exists() else []
+
+
+def append(file: Path, record: Record) -> None:
+    with file.open("a") as lines:
+        print(json.dumps(record), file=lines)
+
+
+def journal(out: Path, kind: str) -> list[Record]:
+    """Returns a search's entries of one kind so far. The last line of a journal is empty, or is being written."""
+    return [entry[kind] for file in out.glob("search-*/journals/*.jsonl")
+            for entry in map(json.loads, file.read_bytes().split(b"\n")[:-1]) if kind in entry]
+
+
+@dataclass
+class Trial:
+    """The commands of one trial write to `home`, which is below `work`. The caller decides which findings count."""
+
+    minos: list[str]
+    system: str
+    work: Path
+    home: Path
+    environment: dict[str, str] | None = None
+    cwd: Path | None = None
+    began: float = field(default_factory=time.monotonic)
+    outcomes: Counter[str] = field(default_factory=Counter)
+    steps: set[str] = field(default_factory=set)
+    struck: set[str] = field(default_factory=set)
+    found: list[Record] = field(default_factory=list)
+    unrelated: list[Record] = field(default_factory=list)
+    exit: int | None = None
+
+    def seconds(self) -> float:
+        return time.monotonic() - self.began
+
+    def command(self, words: list[str], out: Path, limit: float, is_done: Callable[[], bool] = lambda: False) -> Record:
+        """Returns the command's JSON document, or an empty one. An interrupted command reports what it has seen."""
+        command = [*self.minos, *words, f"--system={self.system}", "--json", f"--out={out}"]
+        result = self.home / "result.json"
+        asked = started = self.seconds()
+        # Minos gets a process group of its own, because a signal that reached the nodes would look like their crash.
+        with result.open("w") as document, (self.home / "output").open("a") as output, \
+                subprocess.Popen(command, cwd=self.cwd, env=self.environment, stdin=subprocess.DEVNULL,
+                                 stdout=document, stderr=output, process_group=0) as minos:
+            try:
+                while minos.poll() is None and not Stop.number and self.seconds() < started + limit:
+                    time.sleep(0.05)
+                    if self.seconds() > asked + 2:
+                        asked = self.seconds()
+                        if is_done():
+                            break
+            finally:
+                minos.terminate()
+                try:
+                    minos.wait(GRACE_SECONDS)
+                except subprocess.TimeoutExpired:
+                    minos.kill()
+        self.exit = minos.returncode
+        return dict(json.loads(result.read_bytes().strip() or "{}"))
+
+    def search(self, options: list[str], out: Path, limit: float = math.inf,
+               is_done: Callable[[], bool] = lambda: False) -> Record:
+        document = self.command(["search", *options], out, limit, is_done)
+        for episode in journal(out, "episode"):
+            self.outcomes[episode["conclusion"]] += 1
+            self.steps.update(episode["steps"])
+            if episode["finding"] or episode["conclusion"] == "expected":
+                self.struck.update(strike.partition(" at ")[2] for strike in episode["struck"] if " at " in strike)
+        return document
+
+    def finding(self, entry: Record, out: Path) -> Record:
+        """Returns the record of a finding of the search in `out`."""
+        run = next(out.glob("search-*")) / entry["run"]
+        reproduction = entry["reproduction"]
+        return {"description": entry["description"], "seconds": entry["afterMillis"] / 1000, "key": entry["key"],
+                "sentence": entry["sentence"].replace(f"{self.work}/", ""), "run": str(run.relative_to(self.work)),
+                "faults": [] if reproduction["withoutFaults"] else reproduction["plan"],
+                "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"])}
+
+    def record(self, **identity: object) -> Record:
+        episodes, passed = self.outcomes.total(), self.outcomes["expected"]
+        # With a shell, a machine without git records no commit instead of losing the trial.
+        commit = subprocess.run("git describe --always --dirty", shell=True, cwd=ROOT, capture_output=True, text=True)
+        return identity | {
+            "seconds": round(self.seconds(), 3), "found": self.found, "unrelated": self.unrelated,
+            "episodes": {"all": episodes, "passed": passed, "undecided": episodes - passed - self.outcomes["violated"]},
+            "steps": len(self.steps | self.struck), "struck": len(self.struck), "load": round(os.getloadavg()[0], 1),
+            "minos": commit.stdout.strip(), "exit": self.exit, "directory": str(self.home.relative_to(self.work))}
