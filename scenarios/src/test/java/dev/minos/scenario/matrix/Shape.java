@@ -25,6 +25,11 @@ enum Shape {
         return name().contains("_WITH_");
     }
 
+    /** Whether every key is served without the first node. */
+    boolean goesOn() {
+        return failsOver() || this == LEADERLESS;
+    }
+
     boolean isWrong() {
         return this == SHARDS_WITH_EMPTY_REPLICAS || this == SHARDS_THAT_FREEZE;
     }

@@ -4,6 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Fault;
+import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -37,9 +38,18 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
     /** When the writes of each key were refused at each node, while the key's owner was away. */
     private final Map<List<String>, List<Long>> refusals = new HashMap<>();
 
+    /** When a write, and when a read, last succeeded. */
+    private final Map<String, Long> servedNanos = new HashMap<>();
+    /** When each key was first refused since its last write. */
+    private final Map<String, Long> refusedNanos = new HashMap<>();
+
+    private long startedNanos;
+    private long longestOutageNanos;
     private boolean isAway;
     private boolean hasReturned;
     private boolean isReplaced;
+    private boolean hasFirstWrittenAgain;
+    private boolean hasFirstShownTheFreeze;
     private int writesSinceFailover;
 
     ShapedStore(Shape shape, Promises promises) {
@@ -80,11 +90,51 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
                 && hasReturned
                 && owner.equals(FIRST)
                 && !write.key().startsWith("final-")) {
+            hasFirstShownTheFreeze |=
+                    hasFirstWrittenAgain && node.equals(FIRST) && write.key().startsWith("k");
             return Reply.fail("read-only", owner);
         }
+        hasFirstWrittenAgain |= hasReturned && node.equals(FIRST);
         writesSinceFailover += isReplaced ? 1 : 0;
         values.put(write.key(), write.value());
         return Reply.ok(null, -1, owner);
+    }
+
+    /** A key has stalled only if every node that takes writes refuses it, and that includes a node which has returned. */
+    @Override
+    public synchronized boolean needsTraffic() {
+        return shape == Shape.SHARDS_THAT_FREEZE && !hasFirstShownTheFreeze;
+    }
+
+    @Override
+    public synchronized void start(Duration patience) {
+        startedNanos = System.nanoTime();
+    }
+
+    private synchronized Reply serveAndTime(String node, Request request) {
+        Reply reply = serve(node, request);
+        long now = System.nanoTime();
+        long since = Math.min(
+                servedNanos.getOrDefault(request.f(), startedNanos), refusedNanos.getOrDefault(request.key(), now));
+        longestOutageNanos = Math.max(longestOutageNanos, now - since);
+        boolean isServed = reply.outcome() == Outcome.OK || !shape.goesOn();
+        if (isServed) {
+            servedNanos.put(request.f(), now);
+        }
+        if (request.changes() && isServed) {
+            refusedNanos.remove(request.key());
+        } else if (request.changes() && request.key().startsWith("k")) {
+            refusedNanos.putIfAbsent(request.key(), now);
+        }
+        return reply;
+    }
+
+    /**
+     * The longest time in which no write or no read succeeded, or in which a key of the workload was refused. A shape that
+     * does not go on refuses by design, so only its times without requests count.
+     */
+    synchronized Duration longestOutage() {
+        return Duration.ofNanos(longestOutageNanos);
     }
 
     @Override
@@ -92,7 +142,7 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
         return new SystemClient() {
             @Override
             public Reply execute(Request request) {
-                return serve(node, request);
+                return serveAndTime(node, request);
             }
 
             @Override

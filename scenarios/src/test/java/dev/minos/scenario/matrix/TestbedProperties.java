@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,6 +48,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and at all, for one key and for all. {@link Cell#whyLeftOut} has the reason for each cell that is not run.
  */
 final class TestbedProperties {
+    /** This is longer than a failover of a {@link ShapedStore}, and shorter than the absence of its node. */
+    private static final Duration RECOVER_WITHIN = Duration.ofSeconds(2);
+
     /** One random cell for each pair of a workload and a misbehaviour. */
     @Property(tries = 1, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void everyWorkloadMeetsEveryMisbehaviour(@ForAll long seed) throws Exception {
@@ -82,7 +86,7 @@ final class TestbedProperties {
     }
 
     private static String mistake(Shape shape, Promises promises) throws Exception {
-        boolean goesOn = shape.failsOver() || shape == Shape.LEADERLESS;
+        boolean goesOn = shape.goesOn();
         Scenario scenario =
                 ScenarioFile.parse("shape.yaml", """
                 name: shape
@@ -93,17 +97,22 @@ final class TestbedProperties {
                 time: 3001ms
                 schedule: [{wait: 1ms, until: {writes: 60, within: 60s}}, {fault: pause n1, for: 3s, reach: failover}]
                 quiet: 0s
-                recover-within: %s
+                recover-within: %dms
                 reach-within: %s
                 expect: {consistent: linearizable}
-                """.formatted(goesOn ? "10m" : "2s", goesOn ? "60s" : "3s"));
-        boolean stalls = promises.servesWithAnyMajority(3) && !goesOn;
-        RunResult result = run(scenario, new ShapedStore(shape, promises), 0);
+                """.formatted(RECOVER_WITHIN.toMillis(), goesOn ? "60s" : "3s"));
+        ShapedStore store = new ShapedStore(shape, promises);
+        RunResult result = run(scenario, store, 0);
+        boolean reportsStall =
+                result.observations().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL);
+        // A busy machine can stall any store, but the store's own record must then show it. Half the bound is enough,
+        // because the run takes its times later than the store does.
+        boolean wasStarved = reportsStall && store.longestOutage().compareTo(RECOVER_WITHIN.dividedBy(2)) > 0;
+        boolean stalls = wasStarved || (promises.servesWithAnyMajority(3) && !goesOn);
         String told = shape + " under " + promises + ": " + result.sentence() + " "
                 + result.conditions().reached().text();
         boolean isRight = result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
-                && result.observations().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL)
-                        == stalls
+                && reportsStall == stalls
                 && told.contains("1 failover") == shape.failsOver()
                 && told.contains("no node accepts a write of k") == (shape == Shape.SHARDS_THAT_FREEZE)
                 && told.contains("beyond the promise")
@@ -171,13 +180,17 @@ final class TestbedProperties {
     }
 
     static RunResult run(Scenario scenario, SystemUnderTest store, long seed) throws Exception {
-        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (same, home) -> store, silent);
         Path directory = Files.createTempDirectory("testbed");
         try {
-            return new ScenarioRun(scenario, setup, new RunDirectory(directory)).run();
+            return run(scenario, store, seed, directory);
         } finally {
             Trees.remove(directory);
         }
+    }
+
+    static RunResult run(Scenario scenario, SystemUnderTest store, long seed, Path directory) throws Exception {
+        Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(seed, null, "test", (same, home) -> store, silent);
+        return new ScenarioRun(scenario, setup, new RunDirectory(directory)).run();
     }
 }
