@@ -1,6 +1,7 @@
 package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -52,6 +53,12 @@ class CheckCommandTest {
             Files.writeString(directory.resolve("run.json"), foreign);
             assertEquals(1, check(history.toString()), foreign + out);
         }
+        Files.writeString(history, Files.readString(history).replace(":value 2", ":value 1"));
+        for (String foreign : List.of("{\"workload\":\"a\"}", "{\"attempt\":2}")) {
+            Files.writeString(directory.resolve("run.json"), foreign);
+            assertEquals(0, check(history.toString()), foreign + out);
+        }
+        assertFalse(out.toString().contains("did not finish"), out.toString());
     }
 
     @Test

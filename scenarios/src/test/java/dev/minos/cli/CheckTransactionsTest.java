@@ -33,6 +33,7 @@ class CheckTransactionsTest {
                 "PL-1 | duplicate-elements | [:append 1 1]; [:r 1 [1 1]]",
                 "PL-1 | reordered-appends | [:append 1 1] [:append 1 2] [:append 1 3]; [:r 1 [2 1 3]]",
                 "PL-1 | unwritten-value | [:w 1 1]; [:r 1 2]",
+                "PL-2 | unwritten-value | [:append 1 1]; [:r 1 [1 4]]",
                 "PL-2 | G1a | fail [:w 1 1]; [:r 1 1]",
                 "PL-2 | G1a dirty-update | fail [:append 1 1]; [:append 1 2]; [:r 1 [1 2]]",
                 "PL-2 | G1b | [:append 1 1] [:append 1 2]; [:r 1 [1]]",
@@ -47,6 +48,7 @@ class CheckTransactionsTest {
                 "read-atomic | fractured-read | info [:w 1 1] [:w 2 1]; [:r 1 1] [:r 2 nil]",
                 "prefix | causality-violation | [:w 1 1]; [:r 1 1] [:w 2 1]; [:r 2 1] [:r 1 nil]",
                 "cursor-stability | lost-update | [:r 1 nil] [:w 1 1]; [:r 1 nil] [:w 1 2]",
+                "PL-SI | G-nonadjacent-item | [:append 1 1]; [:append 2 1]; [:r 1 [1]] [:r 2 []]; [:r 1 []] [:r 2 [1]]",
                 "PL-SI | G-single-item | [:r 1 []] [:append 2 1] [:append 3 1]; [:r 2 []] [:append 1 1] [:append 3 2]"
             })
     void anomaliesAreNamed(String level, String names, String transactions) throws IOException {

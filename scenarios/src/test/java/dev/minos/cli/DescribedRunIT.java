@@ -78,6 +78,13 @@ final class DescribedRunIT {
     }
 
     @Test
+    void aModeAtThePrimaryNeedsNoRuleForFollowers() throws IOException {
+        UnaryOperator<String> routed = text -> text.replace("consistent:\n", "consistent:\n      at: primary\n");
+        assertEquals(ExitCode.AS_EXPECTED, run(Quirk.B_REJECTS_QUORUM_READS, routed, USUAL), output);
+        assertFalse(output.contains("HTTP 421"), output);
+    }
+
+    @Test
     void aWrongStatusPointerIsShownWithTheResponse() throws IOException {
         assertEquals(ExitCode.UNREADABLE_INPUT, run(Quirk.NONE, text -> text.replace("/primary", "/primay"), USUAL));
         assertTrue(output.contains("mock.yaml:4: The 'leader' pointer /primay finds nothing"), output);

@@ -190,6 +190,7 @@ final class RouterTest {
         assertEquals(List.of(), mistakes(read, "'type': 'error', 'text': 'timeout'"));
 
         Request list = new Transaction(List.of(Transaction.Step.readList("k1")), "client");
+        assertTrue(mistakes(list, "'type': 'txn_ok', 'txn': []").get(0).contains("must repeat the steps"));
         for (String value : List.of("'[1]'", "['1']", "1", "[1.5]", "[null]")) {
             assertEquals(
                     1,

@@ -83,6 +83,12 @@ final class JdbcFileTest {
     }
 
     @Test
+    void aModeCanBeSentToThePrimary() {
+        Driver routed = driver(FILE.replace("weak: {", "weak: {at: primary, "));
+        assertEquals(Set.of("weak"), routed.routing().modes());
+    }
+
+    @Test
     void theCapabilitiesFollowTheStatements() {
         assertEquals(
                 Set.of(Capability.TRANSACTIONS, Capability.CAS), driver(FILE).capabilities());
