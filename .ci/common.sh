@@ -6,26 +6,36 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/minos-ci.XXXXXX") || exit 3
 mark=MINOS_CI=$work
 export MINOS_CI=$work
 failed=0
+# The results of the steps are kept in a file, so that a step in a subshell is counted too.
+results=$work/results
 
 say() { printf '%s  %-52s %s\n' "$(date +%H:%M:%S)" "$1" "$2"; }
 
-# step NAME EXPECTED-EXIT-CODE COMMAND...: runs the command, keeps its output, says how it went
+# step NAME EXPECTED-EXIT-CODE COMMAND...: runs the command, keeps its output, and prints its result.
+# A command prints "skipped: REASON" for what it cannot run. The step is skipped if that is the last line, and partly skipped if
+# the command went on.
 step() {
-  local name=$1 expected=$2 started=$SECONDS code
+  local name=$1 expected=$2 started=$SECONDS code result=ok
   shift 2
   log=$work/$(tr -c 'a-zA-Z0-9\n' '-' <<<"$name").log
   "$@" >"$log" 2>&1
   code=$?
   if [[ $code -eq $expected ]]; then
-    say "$name" "ok ($((SECONDS - started)) s)"
+    if grep -aq '^skipped: ' "$log"; then result="partly skipped"; fi
+    if [[ $(tail -n 1 "$log") == "skipped: "* ]]; then result=skipped; fi
+    echo "$result" >>"$results"
+    say "$name" "$result ($((SECONDS - started)) s)"
   else
     say "$name" "FAILED: exit code $code, expected $expected ($((SECONDS - started)) s)"
     grep -E -A 12 '<<< (FAILURE|ERROR)!$' "$log" | head -n 150
     tail -n 60 "$log"
     failed=1
   fi
-  grep '^skipped: ' "$log"
+  grep -a '^skipped: ' "$log"
 }
+
+# Runs a command that never skips all of its parts, but may skip the last. COMMAND...
+in_parts() { "$@" && echo "Every part that ran has passed."; }
 
 install() {
   local sudo=
@@ -73,12 +83,6 @@ use_releases() {
   export MINOS_FORMAT_1_CLASSPATH="$work/format-1/scenarios/target/lib/*"
 }
 
-# Runs a check that lies beside the checkout. PROGRAM ARGUMENTS...
-shared() {
-  [[ -d ../shared ]] || { echo "skipped: no ../shared beside the checkout, so no $1"; return 0; }
-  "../shared/$1" "${@:2}"
-}
-
 # All modules' tests in one line. LOG
 tests_counted() {
   grep -oE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$1" |
@@ -123,11 +127,14 @@ prepare() {
 
 finish() {
   step "no process is left at the end" 0 nothing_left
+  local counts
+  counts="steps: $(grep -cx ok "$results") ok, $(grep -cx skipped "$results") skipped"
+  counts+=", $(grep -cx 'partly skipped' "$results") partly skipped"
   if [[ $failed -eq 0 ]]; then
-    say "everything" "ok ($SECONDS s)"
+    say "everything that ran" "ok ($SECONDS s); $counts"
     rm -rf "$work"
   else
-    say "everything" "FAILED; logs are in $work"
+    say "everything" "FAILED; $counts; logs are in $work"
   fi
   exit "$failed"
 }

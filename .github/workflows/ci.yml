@@ -23,7 +23,7 @@ jobs:
         # A job may take six hours, so the nightly parts share three.
         command: >-
           ${{ fromJSON(github.event_name != 'schedule' && '[".ci/run"]' || '[
-          ".ci/nightly build jdk properties long guides findings container",
+          ".ci/nightly build jdk properties long guides findings cases container",
           ".ci/nightly stores consul bugs raft standard",
           ".ci/nightly search"]') }}
     steps:
