@@ -13,6 +13,11 @@
   <name>harness</name>
   <description>The contracts for systems and workloads; fault schedules, the runner and verdicts.</description>
 
+  <properties>
+    <!-- These tests often wait, and most modules wait for them. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>checker</artifactId></dependency>
     <dependency><groupId>dev.minos</groupId><artifactId>fault-injector</artifactId></dependency>
