@@ -63,6 +63,7 @@
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.threads}

@@ -16,10 +16,12 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that has lost its quorum and does not know it yet. The processes are paused with SIGSTOP. */
+@Order(1) // It mostly waits for elections, so other classes should run meanwhile.
 final class LostQuorumIT {
     @Test
     void aLeaderWithoutAQuorumConfirmsNothing(@TempDir Path directory) throws Exception {

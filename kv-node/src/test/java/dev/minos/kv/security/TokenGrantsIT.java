@@ -199,7 +199,8 @@ final class TokenGrantsIT {
                 boolean revealed =
                         response.contains("secret-" + i) || (response.contains(name) && !request.contains(name));
                 // Also a failed compare or the absence of a key tells something about it.
-                boolean answered = response.matches("(?s)(200|404|412) .*")
+                boolean answered = request.contains(name)
+                        && response.matches("(?s)(200|404|412) .*")
                         && request.matches("(?s)\\w+ (/key/\\S*|/txn .*|/key .*)" + name + ".*");
                 assertFalse((revealed || answered) && !token.mayRead(key), context);
                 note("read", revealed);
