@@ -5,14 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
-import dev.minos.fault.Trees;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Catalogue;
-import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
@@ -21,22 +18,17 @@ import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.WorkloadSource;
-import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.WarmCluster;
-import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -49,6 +41,10 @@ import net.jqwik.api.ShrinkingMode;
 final class CoverageProperties {
     private static final Set<String> TRANSACTIONS = Set.of("list-append", "rw-register", "bank");
     private static final String CRASH_POINT = "crash point";
+    private static final int MOST_SHARED = 30;
+
+    /** The properties draw the same seeds by default, so they examine prefixes of one search for each store and seed. */
+    private static final Map<List<Object>, SimulatedSearch> SHARED = new HashMap<>();
 
     record Ran(PlannedEpisode episode, long millis) {
         List<Scenario> scenarios() {
@@ -71,8 +67,9 @@ final class CoverageProperties {
 
     private static Stream<String> families(Plan.Step step) {
         Trigger on = step.trigger();
+        FaultKind kind = FaultKind.of(step.fault());
         String family = FaultFamily.allTemplates().stream()
-                .filter(template -> template.kind() == FaultKind.of(step.fault()))
+                .filter(template -> template.kind() == kind)
                 .map(FaultFamily::of)
                 .findFirst()
                 .orElse(FaultFamily.ADMIN)
@@ -91,40 +88,21 @@ final class CoverageProperties {
     }
 
     static List<Ran> search(SimulatedStore store, long seed, Predicate<List<Ran>> isOver) throws IOException {
-        return search(store, new Episodes(store, scope(store), seed, new SearchRecord()), isOver);
+        List<Object> key = List.of(store, seed);
+        // A search that throws is not put back.
+        SimulatedSearch search = SHARED.remove(key);
+        if (search == null) {
+            search = new SimulatedSearch(store, new Episodes(store, scope(store), seed, new SearchRecord()));
+        }
+        List<Ran> all = search.until(isOver);
+        if (SHARED.size() < MOST_SHARED) {
+            SHARED.put(key, search);
+        }
+        return all;
     }
 
     static List<Ran> search(SimulatedStore store, Episodes episodes, Predicate<List<Ran>> isOver) throws IOException {
-        ClusterUse use = new ClusterUse();
-        episodes.started(use, new UnbreakableCluster(List.of("n1"), "it is simulated"), store.start());
-        Path directory = Files.createTempDirectory("minos-coverage");
-        List<Ran> all = new ArrayList<>();
-        try {
-            while (!isOver.test(all)) {
-                PlannedEpisode next = episodes.next(all.size() + 1L, use);
-                boolean hasDisks = Objects.requireNonNull(use.settings).needs().contains(Need.DISK);
-                List<RunResult> results = new ArrayList<>();
-                for (Scenario part : next.parts()) {
-                    results.add(store.run(part, hasDisks, use.episodes == 0, directory));
-                }
-                RunResult result = results.get(0);
-                RunEvents events = RunEvents.read(directory);
-                String gap = episodes.ended(use, next, result, events, 1_000);
-                episodes.recorded(EpisodeResult.of(next, results, any -> true)
-                        .entry(
-                                episodes.profile(),
-                                events,
-                                CrashRecord.read(directory),
-                                gap,
-                                null,
-                                List.of(),
-                                new Entry.Time(0, Map.of(), 0)));
-                all.add(new Ran(next, result.took().toMillis()));
-            }
-        } finally {
-            Trees.remove(directory);
-        }
-        return all;
+        return new SimulatedSearch(store, episodes).until(isOver);
     }
 
     static List<Ran> minutes(int minutes, SimulatedStore store, long seed) throws IOException {

@@ -30,8 +30,9 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,10 +122,10 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
                     + (step.until() == null ? 0 : 5L * step.until().writes())
                     + (FaultKind.of(step.fault()).impact().restartsNodes() ? restartMillis : 0);
         }
-        Files.writeString(directory.resolve("faults.jsonl"), faults);
-        Files.writeString(directory.resolve(RunEvents.STEPS), hasDisks ? STEPS : "{}");
-        Files.writeString(directory.resolve(RunEvents.TEMPLATES), "{\"has lost the lease of the group\": 1}");
-        Files.writeString(directory.resolve(RunEvents.FILE), """
+        overwrite(directory.resolve("faults.jsonl"), faults.toString());
+        overwrite(directory.resolve(RunEvents.STEPS), hasDisks ? STEPS : "{}");
+        overwrite(directory.resolve(RunEvents.TEMPLATES), "{\"has lost the lease of the group\": 1}");
+        overwrite(directory.resolve(RunEvents.FILE), """
                 {"event": "new-leader", "time": %d}
                 {"event": "snapshot"}
                 """.formatted(NANOS + 1));
@@ -145,6 +146,14 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
                 new RunConditions(null, isFirst ? List.of() : List.of("earlier")),
                 Cause.NONE,
                 Observations.NONE);
+    }
+
+    /** Writes in place, because ext4 flushes a file that is emptied and written again. */
+    private static void overwrite(Path path, String text) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.write(text.getBytes(StandardCharsets.UTF_8));
+            file.setLength(file.getFilePointer());
+        }
     }
 
     private static Scenario withBound(Scenario episode) {

@@ -1,0 +1,71 @@
+package dev.minos.search.internal;
+
+import dev.minos.fault.Need;
+import dev.minos.fault.Trees;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.search.internal.CoverageProperties.Ran;
+import dev.minos.system.internal.spi.UnbreakableCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** A search of a simulated store, in one job, that runs only as far as its callers ask. It belongs to one thread. */
+final class SimulatedSearch {
+    private final SimulatedStore store;
+    private final Episodes episodes;
+    private final ClusterUse use = new ClusterUse();
+    private final List<Ran> ran = new ArrayList<>();
+
+    SimulatedSearch(SimulatedStore store, Episodes episodes) {
+        this.store = store;
+        this.episodes = episodes;
+        episodes.started(use, new UnbreakableCluster(List.of("n1"), "it is simulated"), store.start());
+    }
+
+    /** Returns the shortest prefix of the search's episodes that meets the condition. */
+    List<Ran> until(Predicate<List<Ran>> isOver) throws IOException {
+        Path directory = Files.createTempDirectory("minos-coverage");
+        List<Ran> prefix = new ArrayList<>();
+        try {
+            while (!isOver.test(prefix)) {
+                if (prefix.size() == ran.size()) {
+                    ran.add(runNext(directory));
+                }
+                prefix.add(ran.get(prefix.size()));
+            }
+        } finally {
+            Trees.remove(directory);
+        }
+        return prefix;
+    }
+
+    private Ran runNext(Path directory) throws IOException {
+        PlannedEpisode next = episodes.next(ran.size() + 1L, use);
+        boolean hasDisks = Objects.requireNonNull(use.settings).needs().contains(Need.DISK);
+        List<RunResult> results = new ArrayList<>();
+        for (Scenario part : next.parts()) {
+            results.add(store.run(part, hasDisks, use.episodes == 0, directory));
+        }
+        RunResult result = results.get(0);
+        RunEvents events = RunEvents.read(directory);
+        String gap = episodes.ended(use, next, result, events, 1_000);
+        episodes.recorded(EpisodeResult.of(next, results, any -> true)
+                .entry(
+                        episodes.profile(),
+                        events,
+                        CrashRecord.read(directory),
+                        gap,
+                        null,
+                        List.of(),
+                        new Entry.Time(0, Map.of(), 0)));
+        return new Ran(next, result.took().toMillis());
+    }
+}
