@@ -66,14 +66,15 @@ public final class Outages implements Strategy {
         for (int round = 0; round < rounds || (round < MOST_ROUNDS && context.hasRoomAfter(steps)); round++) {
             List<FaultTemplate> first = untried(context);
             FaultTemplate crash = choices.leastTried(
-                    "outage",
+                    "outage of " + context.size(),
                     first.isEmpty() ? context.crashes() : first,
                     FaultTemplate::verb,
                     one -> one.kind() == FaultKind.UNSYNC_DROP ? 5 : one.kind() == FaultKind.KILL ? 2 : 1);
             tried.add(List.of(crash, context.isSingleNode()));
             // Replicas hide the crash of one node; shards do not.
             Victims hidden = context.repertoire().failsOver() ? Victims.ONE : Victims.ALL_BUT_ONE;
-            ToDoubleFunction<Victims> weight = one -> one == Victims.ALL ? 1 : one == hidden ? Decay.STRONG : 2;
+            ToDoubleFunction<Victims> weight =
+                    one -> one == Victims.ALL ? Decay.HALF : one == hidden ? Decay.STRONG : 2;
             Victims victims = !first.isEmpty() || context.size() == 1
                     ? Victims.ALL
                     : choices.leastTried(crash.verb() + " of", List.of(Victims.values()), Victims::name, weight);

@@ -12,7 +12,7 @@ public interface SearchParameters {
         double LEAST_LOAD = 0.25;
         double LEAST = 0.01;
         double BYSTANDER_UNTRIED = 0.05;
-        double CHAINS = 1.1;
+        double CHAINS = 1.3;
         double CHAINS_WITHOUT_LEADER = 0.25;
         double OTHER_SIZES = 0.12;
         double DISKS_OR_CLOCKS = 0.25;
@@ -37,7 +37,7 @@ public interface SearchParameters {
         double UNMET_PAIRS = 0.3;
         double UPGRADES = 0.45;
         int BUDGET_PER_COST = 2;
-        double SINGLE_NODES = 0.12;
+        double SINGLE_NODES = 0.08;
         double CRASH_POINTS_BESIDE_CHAINS = 0.3;
         double CRASH_POINTS = 0.45;
         double DISK_ERRORS_BESIDE_CHAINS = 0.15;

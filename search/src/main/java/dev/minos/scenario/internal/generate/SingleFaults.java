@@ -72,9 +72,10 @@ public final class SingleFaults implements Strategy {
 
     @Override
     public double share(DrawContext context) {
-        boolean isDone = untried(context).findAny().isEmpty()
-                && lacking(context, context.anytimeFaults()).isEmpty();
-        return isDone ? 0 : untried(context).allMatch(SingleFaults::isMinor) ? Share.UNMET_PAIRS : Share.UNTRIED_FAULTS;
+        if (untried(context).findAny().isPresent()) {
+            return Share.UNTRIED_FAULTS;
+        }
+        return lacking(context, context.anytimeFaults()).isEmpty() ? 0 : Share.UNMET_PAIRS;
     }
 
     @Override

@@ -85,6 +85,8 @@ public enum TrafficProfile {
             case Data.MAX_STEPS -> this == DENSE ? new Range(key, 2, 4, 16) : range;
             // A compare-and-set often writes nothing.
             case "cas" -> this == USUAL || this == DENSE ? range : new Range(key, 0, 20, 30);
+            // A node that lags must also miss deletes, which a transfer of state easily forgets.
+            case "delete" -> this == FILLING || this == SPREAD ? new Range(key, 10, 20, 40) : range;
             default -> range;
         };
     }
