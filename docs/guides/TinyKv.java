@@ -9,8 +9,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 public final class TinyKv {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
+    private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
     private final Map<String, String> values = new ConcurrentHashMap<>();
     private final List<String> others;
@@ -50,13 +54,15 @@ public final class TinyKv {
         switch (exchange.getRequestMethod()) {
             case "GET" -> {
                 String value = values.get(key);
-                reply(exchange, value == null ? 404 : 200, value == null ? "" : value);
+                reply(exchange, value == null ? 404 : 200, value == null ? "" : value.split(" ", 2)[1]);
             }
             case "PUT" -> {
-                String value = new String(exchange.getRequestBody().readAllBytes());
-                values.put(key, value);
+                String body = new String(exchange.getRequestBody().readAllBytes());
+                // A value begins with the time of its write, so that every node ends up with the latest.
+                String value = forClients ? System.currentTimeMillis() + " " + body : body;
+                values.merge(key, value, (held, given) -> held.compareTo(given) > 0 ? held : given);
                 if (forClients) {
-                    others.forEach(other -> tell(other, key, value));
+                    others.forEach(other -> LATER.execute(() -> tell(other, key, value)));
                 }
                 reply(exchange, 200, "");
             }
