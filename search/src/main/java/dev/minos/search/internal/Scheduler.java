@@ -41,6 +41,9 @@ final class Scheduler {
 
     /** Shares out the time since the last call, also to strategies that wait for another cluster. */
     void credit(ToDoubleFunction<Strategy> share) {
+        if (uncredited == 0) {
+            return;
+        }
         Map<Account, Double> shares = new LinkedHashMap<>();
         accounts.forEach(
                 (strategy, account) -> shares.put(account, share.applyAsDouble(strategy) / (1 << account.halvings)));
@@ -52,8 +55,9 @@ final class Scheduler {
     /** Returns the strategy whose turn it is. */
     Optional<Strategy> first(Predicate<Strategy> canRun) {
         return accounts.keySet().stream()
+                .sorted(Comparator.comparingDouble(one -> -(one.goesFirst() ? Double.MAX_VALUE : account(one).owed)))
                 .filter(canRun)
-                .max(Comparator.comparingDouble(one -> one.goesFirst() ? Double.MAX_VALUE : account(one).owed));
+                .findFirst();
     }
 
     void began(Strategy author) {

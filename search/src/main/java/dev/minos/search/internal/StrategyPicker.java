@@ -59,7 +59,7 @@ final class StrategyPicker {
                 : one -> one.share(context) >= share(one, usual, timeout, context.profile());
         Predicate<Strategy> canRun = one -> one.share(context) > 0;
         Predicate<Strategy> fits = canRun.and(suits.or(isWanted).or(Strategy::goesFirst));
-        Strategy next = first(canRun.and(isPreferred.or(isWanted)), timeout, context.profile())
+        Strategy next = first(isPreferred.or(isWanted).and(canRun), timeout, context.profile())
                 .or(() -> scheduler.first(fits))
                 .or(() -> scheduler.first(canRun))
                 .orElseThrow();
@@ -75,7 +75,7 @@ final class StrategyPicker {
 
     private Optional<Strategy> first(Predicate<Strategy> canRun, long timeout, StoreProfile profile) {
         scheduler.credit(one -> share(one, generator.repertoire().sizes().get(0), timeout, profile));
-        return scheduler.first(canRun.and(isWanted.or(Strategy::goesFirst))).or(() -> scheduler.first(canRun));
+        return scheduler.first(isWanted.or(Strategy::goesFirst).and(canRun)).or(() -> scheduler.first(canRun));
     }
 
     /** Returns the share of a strategy on a cluster that is started for it. */
