@@ -172,6 +172,10 @@ class CheckFieldsProperties {
             f,value,start,end,got;put,a,1,2,a;get,a,3,4,                             | value=got             | ^1.*"value" is ignored
             f,value,start,end,got;put,a,1,2,;get,a,3,4,                              | output=got            | ^1.*"value" is ignored
             f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got,value=value | ^0(?!.*ignored)
+            f,value,start,end,got;put,0,1,2,;get,,3,4,                               | value=got             | ^0.*value=value the history is invalid
+            f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got             | ^1.*value=value the history is valid
+            f,value,start,end,outcome,st;put,a,1,2,false,;get,a,3,4,true,ok          | outcome=st            | ^0.*outcome=outcome the history is invalid
+            {'f':'put','value':1,'r':{'v':1},'start':1,'end':2};{'f':'get','value':1,'r':null,'start':3,'end':4} | output=r.v | ^1
             what,key,value,start,end;put,nemesis,a,1,2;get,nemesis,a,3,4             |                       | ^0.*from "what"
             f,value,start,end,again;put,a,1,2,0;put,nemesis,3,4,1;get,a,5,6,0        |                       | ^1.*info=again
             client,what,value,start,end;1,put,a,1,2;nemesis,kill,,1,2;1,get,a,3,4    |                       | ^0.*from "what"

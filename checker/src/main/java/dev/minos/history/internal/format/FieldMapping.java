@@ -29,6 +29,7 @@ public final class FieldMapping implements CsvTable.Mapping {
     private final @Nullable Consumer<Map<String, @Nullable Object>> observer;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> erased = new TreeSet<>();
+    private final Set<String> shadowed = new TreeSet<>();
     private final Map<List<String>, Header> headers = new HashMap<>();
     private final Map<String, Long> processes = new LinkedHashMap<>();
     private final Map<String, String> openFunctions = new HashMap<>();
@@ -56,6 +57,11 @@ public final class FieldMapping implements CsvTable.Mapping {
     /** Whether the records stay as they are, so that a reader may take its fast path. */
     public boolean isIdentity() {
         return rules.isEmpty() && observer == null;
+    }
+
+    /** The standard fields that had content where the field that is named in their place was null. */
+    List<String> shadowed() {
+        return List.copyOf(shadowed);
     }
 
     boolean has(String meaning) {
@@ -108,9 +114,17 @@ public final class FieldMapping implements CsvTable.Mapping {
                 if (!name.equals("ignore") && FieldRule.text(renamed.get(name)).isEmpty()) {
                     renamed.put(name, from.get(rule.field()));
                 }
+            } else if (name.equals("output") && hasNullParent(from, rule.field())) {
+                renamed.putIfAbsent(name, null);
             }
         }
-        renamed.forEach((name, content) -> overwrite(to, name, content));
+        renamed.forEach((name, content) -> {
+            Object standard = to.put(name, content);
+            if (content == null && !FieldRule.text(standard).isEmpty()) {
+                shadowed.add(name);
+                erased.add(name);
+            }
+        });
         renamed.forEach(from::putIfAbsent);
         boolean isRow = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to);
         ofRows = isRow;
@@ -134,7 +148,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         if (isRow) {
             String function = Functions.standard(FieldRule.text(to.get(f)));
             if (readsNil(to, function) && header.has(Column.VALUE)) {
-                overwrite(to, header.name(Column.VALUE), null);
+                erase(to, header.name(Column.VALUE));
             }
             markRow(to, header, outcome(words, function));
         } else if (!FieldRule.text(to.get("process")).equals("nemesis")) {
@@ -152,8 +166,12 @@ public final class FieldMapping implements CsvTable.Mapping {
         return record.getOrDefault("output", "") == null && has("output") && RowHistory.QUERIES.contains(f);
     }
 
-    private void overwrite(Map<String, @Nullable Object> record, String name, @Nullable Object content) {
-        if (FieldRule.isSet(record.put(name, content)) && content == null) {
+    private static boolean hasNullParent(Map<String, @Nullable Object> record, String path) {
+        return record.keySet().stream().anyMatch(name -> record.get(name) == null && path.startsWith(name + "."));
+    }
+
+    private void erase(Map<String, @Nullable Object> record, String name) {
+        if (FieldRule.isSet(record.put(name, null))) {
             erased.add(BadInput.brief(name));
         }
     }
@@ -229,7 +247,7 @@ public final class FieldMapping implements CsvTable.Mapping {
             return;
         }
         if (readsNil) {
-            overwrite(event, "value", null);
+            erase(event, "value");
         } else if (output != null
                 && (RowHistory.QUERIES.contains(f) || !output.equals(""))
                 && !f.equals(Operation.WRITE)) {

@@ -29,6 +29,8 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
         private final LongConsumer bytesRead;
         /** The rules that were applied, including a guessed one. */
         public List<String> fields = List.of();
+        /** The standard fields whose content a rule replaced with null. */
+        public List<String> shadowed = List.of();
         /** Whether the file has fields whose meaning the reader may have missed. */
         public boolean hasIgnoredFields;
         /** The first line whose time contradicts the order of the lines; 0 if none does. */
@@ -47,9 +49,11 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
     /** A field that holds only names of functions is used at once; any other guess is left to the user. */
     public HistoryDraft read(LongConsumer bytesRead) throws IOException {
         try {
-            HistoryDraft draft = parse(new FieldMapping(fields, null), bytesRead);
+            FieldMapping mapping = new FieldMapping(fields, null);
+            HistoryDraft draft = parse(mapping, bytesRead);
             if (bytesRead instanceof Report report) {
                 report.fields = fields;
+                report.shadowed = mapping.shadowed();
                 report.hasIgnoredFields = draft.columns.hasIgnoredFields;
                 report.firstLineOutOfOrder = draft.columns.firstLineOutOfOrder;
             }

@@ -31,6 +31,8 @@ final class UnusedInput {
     private enum Kind {
         PROCESSES,
         TIMES,
+        /** The reader has a note of its own for this kind. */
+        SHADOWED,
         LAYOUT,
         OUTCOME,
         EMPTY_STRING
@@ -70,6 +72,10 @@ final class UnusedInput {
             String what = "the times, which contradict the order of the lines (first on line "
                     + report.firstLineOutOfOrder + ")";
             unused.add(new Unused(Kind.TIMES, "time", what, List.of("order=time")));
+        }
+        for (String field : report.shadowed) {
+            String what = '"' + field + "\" where the field that is named in its place is null";
+            unused.add(new Unused(Kind.SHADOWED, field, what, List.of(field + "=" + field)));
         }
         if (hasIgnoredFields && history.size() <= MAX_OPERATIONS) {
             for (List<String> rules : file.guessFields()) {
@@ -114,7 +120,9 @@ final class UnusedInput {
     }
 
     private boolean isReported(Unused each) {
-        return HistoryJudge.isHomeMade(format) ? each.kind() != Kind.EMPTY_STRING : each.kind() == Kind.PROCESSES;
+        return HistoryJudge.isHomeMade(format)
+                ? each.kind() != Kind.EMPTY_STRING && each.kind() != Kind.SHADOWED
+                : each.kind() == Kind.PROCESSES;
     }
 
     /** Whether the format allows a trial, but none has shown that the verdict stays. */
