@@ -146,6 +146,7 @@ def fails(record: Record) -> bool:
     """Tells whether a trial shows a fault of Minos or of a written scenario, whatever the other trials show."""
     found, untested = record["found"], not record["episodes"]["passed"]
     if record["part"] in ("ALARMS", "CONTROLS"):
+        untested = untested or not trials.has_verdict(record)
         return untested or any(all(words not in each["description"] for words in WRITTEN_UP) for each in found)
     return not found and (untested or record["part"] == "SCENARIOS")
 
@@ -187,6 +188,8 @@ def parse(words: list[str]) -> argparse.Namespace:
     options = parser.parse_intermixed_args(words)
     if not set(options.parts or []) <= set(LIMITS):
         parser.error(f"--parts takes {parts}.")
+    if options.old_etcd and not shutil.which("etcd", path=options.old_etcd):
+        parser.error(f"There is no program 'etcd' in {options.old_etcd}.")
     return options
 
 

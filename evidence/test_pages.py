@@ -40,6 +40,11 @@ class PagesTest(unittest.TestCase):
         self.assertIn("| set aside, of all three stores | 0 of 1 (0 %) |", page)
         self.assertIn("| `vote-not-persisted` (tuned) | 1 of 1 (100 %) | 9 s |", page)
 
+    def test_a_search_without_a_verdict_is_not_shown_as_clean(self) -> None:
+        clean = trial("a", []) | {"unrelated": [], "episodes": {"undecided": 0, "all": 1}, "struck": 0, "steps": 0}
+        self.assertEqual("none", pages.correct(clean | {"exit": 0})[-1])
+        self.assertEqual("**no verdict**", pages.correct(clean | {"exit": 3})[-1])
+
     def test_a_measurement_that_was_stopped_says_so(self) -> None:
         with tempfile.TemporaryDirectory() as data:
             Path(data, "build.json").write_text('{"commit": "abc", "machine": "2 cores"}')

@@ -2,6 +2,8 @@
 
 import tempfile
 import unittest
+from contextlib import redirect_stderr
+from io import StringIO
 from pathlib import Path
 
 import trials
@@ -44,3 +46,13 @@ class PlantedTest(unittest.TestCase):
         self.assertEqual(1, exit_code([*[hit] * 8, miss]))
         for bad in record("ALARMS", 5, "loss"), record("CONTROLS", 0), record("SCENARIOS", 5), record("REAL", 0):
             self.assertEqual(1, exit_code([bad]), bad)
+
+    def test_a_search_without_a_verdict_does_not_clear_a_store(self) -> None:
+        codes = [exit_code([record("ALARMS", 1) | {"exit": code}]) for code in (0, 2, 3, 143)]
+        self.assertEqual([0, 1, 1, 1], codes)
+
+    def test_the_installed_etcd_does_not_stand_in_for_a_missing_old_one(self) -> None:
+        with self.assertRaisesRegex(SystemExit, "64"), redirect_stderr(StringIO()):
+            parse([f"--old-etcd={self.home}"])
+        (self.home / "etcd").touch(0o755)
+        self.assertEqual(self.home, parse([f"--old-etcd={self.home}"]).old_etcd)

@@ -40,6 +40,11 @@ def append(file: Path, record: Record) -> None:
         print(json.dumps(record), file=lines)
 
 
+def has_verdict(record: Record) -> bool:
+    """Tells whether the trial's last command ended with a verdict. Older records have no exit code."""
+    return record.get("exit", 0) in (0, 1)
+
+
 def journal(out: Path, kind: str) -> list[Record]:
     """Returns a search's entries of one kind so far. The last line of a journal is empty, or is being written."""
     return [entry[kind] for file in out.glob("search-*/journals/*.jsonl")
