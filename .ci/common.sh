@@ -83,6 +83,12 @@ use_releases() {
   export MINOS_FORMAT_1_CLASSPATH="$work/format-1/scenarios/target/lib/*"
 }
 
+# Runs a check that lies beside the checkout. PROGRAM ARGUMENTS...
+shared() {
+  [[ -d ../shared ]] || { echo "skipped: no ../shared beside the checkout, so no $1"; return 0; }
+  "../shared/$1" "${@:2}"
+}
+
 # All modules' tests in one line. LOG
 tests_counted() {
   grep -oE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$1" |
