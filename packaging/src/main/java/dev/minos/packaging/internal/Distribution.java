@@ -73,6 +73,8 @@ public final class Distribution {
                 "CHANGELOG.md",
                 "ARCHITECTURE.md",
                 "CONTRIBUTING.md",
+                "evidence/README.md",
+                "track-record/README.md",
                 "planted-bugs/raft/README.md",
                 "planted-bugs/paxos/README.md",
                 "planted-bugs/txn/README.md")) {
