@@ -39,6 +39,7 @@ final class Rehearsal {
         run("check", histories);
         run("check", "--json", "--model", "cas-register", histories);
         run("check", "--witness", histories);
+        run("check", SampleHistories.writeRandomTo(home.resolve("random")).toString());
         Files.writeString(home.resolve("cluster.json"), STATE);
         try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Thread server = new Thread(() -> serve(node));

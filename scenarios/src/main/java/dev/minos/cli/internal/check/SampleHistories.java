@@ -3,7 +3,10 @@ package dev.minos.cli.internal.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Random;
 
 /** A few tiny histories. Checking them loads the classes of {@code minos check} for the launcher's class archives. */
 public final class SampleHistories {
@@ -82,6 +85,30 @@ public final class SampleHistories {
                 faults + REPEATED_VALUES.replace("LAST", "nil"));
         for (int i = 0; i < texts.size(); i++) {
             Files.writeString(directory.resolve(i + ".log"), texts.get(i));
+        }
+        return directory;
+    }
+
+    /** Does the same with random operations on a few values, whose violations need the rarer explanations. */
+    public static Path writeRandomTo(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        Random random = new Random(1);
+        for (int file = 0; file < 100; file++) {
+            StringBuilder text = new StringBuilder();
+            Deque<String> completions = new ArrayDeque<>();
+            for (int process = 0; process < 25; process++) {
+                int value = random.nextInt(3);
+                String operation = List.of(
+                                " :write " + value, " :read " + value, " :cas [" + value + " " + (value + 1) % 3 + "]")
+                        .get(process < 3 ? 0 : random.nextInt(3));
+                String prefix = "INFO  jepsen.util - " + process;
+                text.append(prefix + " :invoke" + operation + "\n");
+                completions.add(prefix + (random.nextInt(6) == 0 ? " :info" : " :ok") + operation + "\n");
+                while (completions.size() > random.nextInt(5)) {
+                    text.append(completions.remove());
+                }
+            }
+            Files.writeString(directory.resolve(file + ".log"), text + String.join("", completions));
         }
         return directory;
     }

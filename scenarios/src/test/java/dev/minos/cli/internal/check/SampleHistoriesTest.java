@@ -1,11 +1,13 @@
 package dev.minos.cli.internal.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.cli.CheckCommand;
 import dev.minos.history.Histories;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class SampleHistoriesTest {
+    @Test
+    void theRandomHistoriesNeedSeveralKindsOfExplanation(@TempDir Path directory) throws IOException {
+        StringWriter out = new StringWriter();
+        CommandLine check = new CommandLine(new CheckCommand()).setOut(new PrintWriter(out));
+        assertEquals(1, check.execute(SampleHistories.writeRandomTo(directory).toString()));
+        for (String anomaly : List.of("stale-read", "order-conflict", "lost-update")) {
+            assertTrue(out.toString().contains("anomaly: " + anomaly), anomaly);
+        }
+    }
+
     @Test
     void itsHistoriesAreReadAndSomeAreViolated(@TempDir Path directory) throws IOException {
         CommandLine check = new CommandLine(new CheckCommand()).setOut(new PrintWriter(Writer.nullWriter()));
