@@ -178,6 +178,7 @@ def parse(words: list[str]) -> argparse.Namespace:
         "disk for several; none, paxos-none and txn-none for the correct stores; default: all")
     parts = ", ".join(LIMITS).lower()
     add("--parts", type=lambda word: word.upper().split(","), action="extend", help=f"any of {parts}; default: all")
+    add("-V", "--version", action="version", version="", help=argparse.SUPPRESS)
     add("--set-aside", action="store_true", help="only the bugs of the benchmarks that are set aside from tuning")
     add("--seed", type=numbers, action="extend", help="default: 101; for benchmark and nemesis, 101,102,103")
     add("--limit", type=int, metavar="SECONDS", help="time limit of each trial; default: that of its part")

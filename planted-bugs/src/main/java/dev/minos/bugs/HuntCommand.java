@@ -1,5 +1,6 @@
 package dev.minos.bugs;
 
+import dev.minos.bugs.search.EvidenceCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** {@code planted-bugs/hunt}: hunts the bugs of the catalogue, or runs healthy nodes through the same scenarios. */
 @Command(
         name = "hunt",
-        footer = "'hunt search' measures 'minos search'; see 'hunt search --help'.",
+        subcommands = EvidenceCommand.class,
         mixinStandardHelpOptions = true,
         description = "Plant each bug in the nodes and run the scenario that must catch it. Exit code:"
                 + " 0 if every bug was caught (with --healthy: if no run found a violation), otherwise 1.")

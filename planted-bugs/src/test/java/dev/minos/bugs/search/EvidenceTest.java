@@ -8,8 +8,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class EvidenceTest {
+    @Test
+    void aJavaCallerPassesItsArgumentsAndGetsTheExitCode(@TempDir Path directory) throws IOException {
+        Path hunt =
+                Files.writeString(directory.resolve("hunt"), "#!/bin/sh\nprintf '%s|' \"$@\" >\"$0.out\"; exit 7\n");
+        assertTrue(hunt.toFile().setExecutable(true));
+        System.setProperty("minos.benchmarks", directory.toString());
+        try {
+            assertEquals(7, new CommandLine(new EvidenceCommand()).execute("etcd", "--out", "a b", "--limit=5"));
+        } finally {
+            System.clearProperty("minos.benchmarks");
+        }
+        assertEquals("search|etcd|--out|a b|--limit=5|", Files.readString(directory.resolve("hunt.out")));
+    }
+
     @Test
     void everyMistakeIsInTheStoreHasAScenarioAndIsOnThePage() throws IOException {
         assertDescribed(Path.of("raft"), "consensus", "follower", "leader", "replica", "service", "storage");
