@@ -20,7 +20,7 @@ from trials import GRACE_SECONDS, Record, Stop, Trial
 
 LIMITS = {"BENCHMARK": 180, "NEMESIS": 180, "PLANTED": 300, "BASELINE": 180, "REAL": 300, "ALARMS": 900,
           "SCENARIOS": 600, "CONTROLS": 600}
-# The search is tuned with other seeds.
+# Tune the search with other seeds.
 SEEDS = [101, 102, 103]
 # The seeds of one trial's commands are this far apart, so that trials share none.
 SEED_STEP = 1000
