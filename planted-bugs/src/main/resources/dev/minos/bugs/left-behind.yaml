@@ -14,8 +14,9 @@ workload:
 warm-up: 1s
 time: 18s
 plan:
-  - '1s +6s kill n3'
-  # The leader of the other two has stepped down when n3 restarts, and neither can be elected.
+  # On a busy machine, a node that was killed would start too late for the election.
+  - '1s +6s isolate n3'
+  # The leader of the other two has stepped down when n3 returns, and neither can be elected.
   - '4s +11s block elections n1,n2'
   - '5s +3s cut n1<>n2'
 quiet: 1s
