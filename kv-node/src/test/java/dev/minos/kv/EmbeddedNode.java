@@ -73,7 +73,7 @@ public final class EmbeddedNode implements NodeRun {
         }
     }
 
-    KvGroup firstGroup() {
+    public KvGroup firstGroup() {
         return started.join().raft().groups().get(0);
     }
 

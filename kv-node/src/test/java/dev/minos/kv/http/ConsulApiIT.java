@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.kv.EmbeddedNode;
 import dev.minos.kv.Restore;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.raft.KvGroup;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -91,6 +96,30 @@ final class ConsulApiIT {
         HttpResponse<String> raw = get("kv/shared?raw");
         assertEquals("2", raw.body());
         assertEquals(List.of("sandbox"), raw.headers().allValues("Content-Security-Policy"));
+    }
+
+    @Test
+    void aDefaultReadAtTheLeaderIsNotOlderThanWhatAFollowerHasShown(@TempDir Path directory) throws Exception {
+        try (TestCluster own = TestCluster.embedded(directory, 2, "--election-timeout=2s..4s", "--leader-lease=30s")) {
+            String leader = own.leader();
+            String follower = own.follower();
+            own.put("k", "old");
+            KvGroup group = ((EmbeddedNode) own.node(leader).run()).firstGroup();
+            CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+            // The applying thread completes this future, and so stops after the next entry.
+            group.awaitApplied(group.appliedIndex() + 1).thenRun(resumed::join);
+            try {
+                for (String key : List.of("other", "k")) {
+                    new Thread(new FutureTask<>(() -> own.send(leader, "PUT", "/v1/kv/" + key + "?flags=1", "new")))
+                            .start();
+                    own.awaitStale(follower, key, "new");
+                }
+                resumed.completeOnTimeout(true, 300, TimeUnit.MILLISECONDS);
+                assertEquals("new", own.send(leader, "GET", "/v1/kv/k?raw", "").body());
+            } finally {
+                resumed.complete(true);
+            }
+        }
     }
 
     @Test
