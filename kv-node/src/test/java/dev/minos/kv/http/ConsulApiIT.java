@@ -7,24 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.kv.EmbeddedNode;
 import dev.minos.kv.Restore;
 import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.raft.KvGroup;
-import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -96,30 +89,6 @@ final class ConsulApiIT {
         HttpResponse<String> raw = get("kv/shared?raw");
         assertEquals("2", raw.body());
         assertEquals(List.of("sandbox"), raw.headers().allValues("Content-Security-Policy"));
-    }
-
-    @Test
-    void aDefaultReadAtTheLeaderIsNotOlderThanWhatAFollowerHasShown(@TempDir Path directory) throws Exception {
-        try (TestCluster own = TestCluster.embedded(directory, 2, "--election-timeout=2s..4s", "--leader-lease=30s")) {
-            String leader = own.leader();
-            String follower = own.follower();
-            own.put("k", "old");
-            KvGroup group = ((EmbeddedNode) own.node(leader).run()).firstGroup();
-            CompletableFuture<Boolean> resumed = new CompletableFuture<>();
-            // The applying thread completes this future, and so stops after the next entry.
-            group.awaitApplied(group.appliedIndex() + 1).thenRun(resumed::join);
-            try {
-                for (String key : List.of("other", "k")) {
-                    new Thread(new FutureTask<>(() -> own.send(leader, "PUT", "/v1/kv/" + key + "?flags=1", "new")))
-                            .start();
-                    own.awaitStale(follower, key, "new");
-                }
-                resumed.completeOnTimeout(true, 300, TimeUnit.MILLISECONDS);
-                assertEquals("new", own.send(leader, "GET", "/v1/kv/k?raw", "").body());
-            } finally {
-                resumed.complete(true);
-            }
-        }
     }
 
     @Test
@@ -306,7 +275,7 @@ final class ConsulApiIT {
                         .asLong());
     }
 
-    private static void assertError(int status, String pattern, HttpResponse<String> response) {
+    static void assertError(int status, String pattern, HttpResponse<String> response) {
         assertEquals(status, response.statusCode(), response.body());
         assertTrue(response.body().matches(pattern), response.body());
         assertEquals(List.of("true"), response.headers().allValues("Minos-Definite"));
@@ -353,50 +322,6 @@ final class ConsulApiIT {
     }
 
     @Test
-    @TakesLong
-    void withoutALeaderRequestsAreHeldAndAppliedOnce(@TempDir Path directory) throws Exception {
-        try (TestCluster two = TestCluster.embedded(directory, 2)) {
-            two.acknowledged("PUT", "/v1/kv/k", "1");
-            String left = two.follower();
-            String stopped = two.allBut(left).get(0);
-            two.awaitStale(left, "k", "1");
-            two.stop(stopped);
-            two.await(
-                    "no leader", () -> two.get(left, "/v1/status/leader").body().equals("\"\""));
-            assertEquals("1", two.get(left, "/v1/kv/k?raw&max_stale=1h").body());
-
-            URI node = two.uri(left, "/");
-            assertError(500, "No cluster leader.*", two.get(left, "/v1/kv/lock?consistent&index=1000000"));
-            try (Socket read = ask(node, "kv/k")) {
-                // As `consul lock` does before it stops its command.
-                for (int retry = 0; retry < 3; retry++) {
-                    assertError(500, "No cluster leader.*", two.get(left, "/v1/kv/lock?consistent"));
-                }
-                assertEquals(0, read.getInputStream().available(), "a lock holder's reads overtake a held read");
-
-                long began = System.nanoTime();
-                assertError(500, "No cluster leader.*", two.send(left, "PUT", "/v1/kv/k", "refused"));
-                assertTrue(System.nanoTime() - began >= Duration.ofSeconds(7).toNanos());
-                assertTrue(response(read).contains("No cluster leader"));
-            }
-
-            // On a loaded machine the election can outlast the hold.
-            two.await("a held write to succeed", Duration.ofMinutes(2), () -> {
-                try (Socket write = ask(node, "PUT", "kv/held?cas=0")) {
-                    two.launch(stopped);
-                    if (response(write).endsWith("\r\n\r\ntrue")) {
-                        return true;
-                    }
-                }
-                two.acknowledged("DELETE", "/v1/kv/held", "");
-                two.stop(stopped);
-                return false;
-            });
-            assertEquals("{\"k\":\"1\"}", two.read(left, "/key/k").body());
-        }
-    }
-
-    @Test
     void whatIsNotSupportedIsRefused() throws Exception {
         assertEquals(501, get("catalog/services").statusCode());
         assertEquals(405, send("POST", "kv/refused", "1").statusCode());
@@ -438,67 +363,11 @@ final class ConsulApiIT {
         }
     }
 
-    @Test
-    void severalGroupsRefuseWhatWouldSpanThem(@TempDir Path directory) throws Exception {
-        try (TestCluster groups = TestCluster.embedded(directory, 1, "--groups", "2")) {
-            for (String key : List.of("a", "b", "c", "d", "%7Bt%7D/1")) {
-                assertEquals(
-                        1,
-                        groups.get("n1", "/v1/kv/none")
-                                .headers()
-                                .firstValueAsLong("X-Consul-Index")
-                                .orElseThrow());
-                groups.acknowledged("PUT", "/v1/kv/" + key, "1");
-                assertTrue(JSON.readTree(groups.get("n1", "/v1/kv/" + key).body())
-                                .get(0)
-                                .get("ModifyIndex")
-                                .asLong()
-                        > 1);
-            }
-
-            assertEquals("[\"{t}/1\"]", groups.get("n1", "/v1/kv/%7Bt%7D?keys").body());
-            assertEquals(400, groups.get("n1", "/v1/kv/?recurse").statusCode());
-            assertEquals(400, groups.send("n1", "DELETE", "/v1/kv/?recurse", "").statusCode());
-            assertEquals(
-                    400,
-                    groups.send("n1", "PUT", "/v1/txn", "[{\"KV\":{\"Verb\":\"get-tree\",\"Key\":\"a\"}}]")
-                            .statusCode());
-            assertEquals(501, groups.send("n1", "PUT", "/v1/session/create", "").statusCode());
-            assertEquals(501, groups.send("n1", "PUT", "/v1/kv/a?acquire=x", "").statusCode());
-        }
-    }
-
-    @Test
-    @TakesLong
-    void aNodeThatIsCutOffEndsItsQueriesAndSaysHowOldItsStateIs(@TempDir Path directory) throws Exception {
-        try (TestCluster two = TestCluster.embedded(directory, 2, "--election-timeout", "2s..4s")) {
-            two.put("k", "1");
-            String left = two.follower();
-            two.awaitStale(left, "k", "1");
-            try (Socket waiting = ask(two.uri(left, "/"), "kv/k?index=999999")) {
-                two.stop(two.leader());
-                long stopped = System.nanoTime();
-
-                assertTrue(response(waiting).startsWith("HTTP/1.1 500"));
-                for (int i = 0; i < 10; i++) {
-                    long millis = Duration.ofNanos(System.nanoTime() - stopped).toMillis();
-                    HttpResponse<String> stale = two.get(left, "/v1/kv/k?stale&index=999999&wait=200ms");
-                    assertEquals(List.of("false"), stale.headers().allValues("X-Consul-KnownLeader"));
-                    long reported = stale.headers()
-                            .firstValueAsLong("X-Consul-LastContact")
-                            .orElseThrow();
-                    assertTrue(
-                            reported >= millis, reported + " ms reported, " + millis + " ms after the leader stopped");
-                }
-            }
-        }
-    }
-
     private static Socket ask(String path) throws IOException {
         return ask(cluster.uri(cluster.follower(), "/"), path);
     }
 
-    private static Socket ask(URI node, String path) throws IOException {
+    static Socket ask(URI node, String path) throws IOException {
         return ask(node, "GET", path);
     }
 

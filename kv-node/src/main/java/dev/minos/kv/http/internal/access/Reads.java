@@ -86,22 +86,29 @@ public final class Reads {
         }
     }
 
-    /**
-     * A read of all groups, each of which is as fresh as the level says. Where there are several, no node leads them all:
-     * a default read then lets the leaders of the others confirm, which makes it fresher than it must be.
-     */
+    /** Serves a read of all groups. Where there are several, no node need lead them all. */
     public void atAll(Level level, HttpServerExchange exchange, Runnable answer) {
         List<KvGroup> groups = raft.groups();
         if (groups.size() == 1) {
             at(level, groups.get(0), exchange, answer);
-        } else if (level == Level.STALE) {
+        } else {
+            atAnyNode(level, groups, exchange, answer);
+        }
+    }
+
+    /**
+     * Serves a read here, whichever node leads. A follower has a default read confirmed, so it can show any committed entry.
+     * A leader therefore first applies all that it has committed, or clients would see an older value after a newer one.
+     */
+    public void atAnyNode(Level level, List<KvGroup> groups, HttpServerExchange exchange, Runnable answer) {
+        CompletableFuture<Void> ready = CompletableFuture.allOf(groups.stream()
+                .filter(group -> level != Level.STALE)
+                .map(group -> level == Level.DEFAULT && group.servesDefaultReads() ? caughtUp(group) : confirmed(group))
+                .toArray(CompletableFuture<?>[]::new));
+        if (level != Level.CONSISTENT && ready.isDone() && !ready.isCompletedExceptionally()) {
             answer.run();
         } else {
-            CompletableFuture<?>[] confirmed = groups.stream()
-                    .filter(group -> level == Level.CONSISTENT || !group.servesDefaultReads())
-                    .map(this::confirmed)
-                    .toArray(CompletableFuture<?>[]::new);
-            when(CompletableFuture.allOf(confirmed), groups.get(0), exchange, answer, answers);
+            when(ready, groups.get(0), exchange, answer, answers);
         }
     }
 
@@ -136,6 +143,15 @@ public final class Reads {
         CompletableFuture<Long> index = group.leads()
                 ? group.readIndex()
                 : askingTheLeaders.computeIfAbsent(group, this::rounds).join();
+        return appliedInTime(group, index);
+    }
+
+    private static CompletableFuture<Void> caughtUp(KvGroup group) {
+        long committed = group.division().getRaftLog().getLastCommittedIndex();
+        return appliedInTime(group, CompletableFuture.completedFuture(committed));
+    }
+
+    private static CompletableFuture<Void> appliedInTime(KvGroup group, CompletableFuture<Long> index) {
         return index.thenCompose(confirmed -> applied(group, confirmed))
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(

@@ -124,18 +124,8 @@ final class Queries implements AutoCloseable {
         waiter.await();
     }
 
-    /**
-     * A follower has a default read confirmed and serves it itself, so it can show any committed entry. A leader that has
-     * not applied them all does the same, or its clients would see an older value after a newer one.
-     */
     void at(Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
-        if (level == Level.DEFAULT
-                && group.servesDefaultReads()
-                && group.division().getRaftLog().getLastCommittedIndex() <= group.appliedIndex()) {
-            answer.run();
-        } else {
-            reads.at(level == Level.STALE ? level : Level.CONSISTENT, group, exchange, answer);
-        }
+        reads.atAnyNode(level, List.of(group), exchange, answer);
     }
 
     private void send(HttpServerExchange exchange, Query query, Level level) {
