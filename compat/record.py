@@ -35,10 +35,13 @@ class Node:
         self.process = subprocess.Popen(
             [minos, "node", "--id", "n1", "--http", self.address, "--raft", raft, "--data", "data"])
         self.keys: dict[str, bytes | None] = {}
+        self.retries: list[dict[str, object]] = []
 
-    def send(self, method: str, path: str, body: bytes = b"", status: int = 200) -> tuple[bytes, str | None]:
+    def send(self, method: str, path: str, body: bytes = b"", status: int = 200,
+             headers: dict[str, str] | None = None) -> tuple[bytes, str | None]:
         connection = http.client.HTTPConnection(self.address, timeout=30)
-        connection.request(method, path, body, {"Accept": "application/octet-stream"} if "level=" in path else {})
+        accept = {"Accept": "application/octet-stream"} if "level=" in path else {}
+        connection.request(method, path, body, accept | (headers or {}))
         response = connection.getresponse()
         content = response.read()
         connection.close()
@@ -84,6 +87,10 @@ class Node:
         session = json.loads(self.send("PUT", "/v1/session/create")[0])["ID"]
         self.send("PUT", f"/v1/kv/{prefix}/locked?flags=7&acquire={session}", b"4")
         self.keys[f"{prefix}/locked"] = b"4"
+        path, headers = f"/key/{prefix}/once", {"Idempotency-Key": f"{prefix}:1"}
+        response = json.loads(self.send("PUT", path, headers=headers)[0])
+        self.retries.append({"path": path, **headers, "response": response})
+        self.put(f"{prefix}/once", b"a retry must not overwrite this")
         time.sleep(3)  # for the expiry; stored_keys verifies it
 
     def stored_keys(self) -> Iterator[tuple[str, dict[str, str | None] | None]]:
@@ -121,6 +128,7 @@ def record_node(minos: str) -> list[str]:
         node.send("POST", "/snapshot")
         node.write("log", routes)
         Path("keys.json").write_text(json.dumps(dict(node.stored_keys()), indent=1))
+        Path("retries.json").write_text(json.dumps(node.retries))
         paths = ["/v1/kv/snapshot/locked", "/v1/kv/log/locked", "/v1/session/list"]
         Path("consul.json").write_text(json.dumps({path: json.loads(node.send("GET", path)[0]) for path in paths}))
         if "GET /backup" in routes:
@@ -141,6 +149,17 @@ def record_runs(minos: str, has_transactions: bool) -> None:
             sys.exit(f"expected exit code {code} from {names}")
         Path("runs").mkdir(exist_ok=True)
         Path("out/latest").resolve().rename(f"runs/exit-{code}")
+
+
+def record_search(minos: str) -> None:
+    """Leaves a search with one finding, and the document that it printed."""
+    options = "--faults partition --nodes 3 --jobs 1 --time 2m --stop-at-violation --replays 0 --seed 1 --json".split()
+    workload = str(HERE / "scenarios" / "violated.yaml")
+    search = subprocess.run([minos, "search", "--workload", workload, *options, "--out", "out"], stdout=subprocess.PIPE)
+    if search.returncode != 1:
+        sys.exit("expected exit code 1 from the search")
+    Path("search.json").write_bytes(search.stdout)
+    Path("out/latest").resolve().rename("runs/search")
 
 
 def pack(target: Path, paths: list[Path]) -> None:
@@ -173,6 +192,7 @@ def main() -> None:
         os.chdir(work)
         routes = record_node(minos)
         record_runs(minos, "POST /txn" in routes)
+        record_search(minos)
         target.mkdir(exist_ok=True)
         pack(target / "stored.zip", [Path(work), tree, HERE.parent, Path.home()])
         (target / "interface.txt").write_text("\n".join([*commands(minos), *routes]) + "\n")

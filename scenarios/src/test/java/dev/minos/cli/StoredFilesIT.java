@@ -19,11 +19,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -56,14 +58,31 @@ final class StoredFilesIT {
     static List<String> releases() throws IOException {
         try (Stream<Path> entries = Files.list(RECORDS)) {
             return entries.map(entry -> String.valueOf(entry.getFileName()))
-                    .filter(name -> name.matches("\\d+\\.\\d+\\.\\d+"))
+                    .filter(name -> name.matches("\\d+\\.\\d+\\.\\d+(-\\w+)?"))
                     .sorted()
                     .toList();
         }
     }
 
     static List<String> releasesWithBackups() throws IOException {
-        return releases().stream().filter(release -> !release.equals("0.1.0")).toList();
+        return releasesWith("backup");
+    }
+
+    static List<String> releasesWithSearches() throws IOException {
+        return releasesWith("search.json");
+    }
+
+    private static List<String> releasesWith(String file) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String release : releases()) {
+            try (ZipFile zip =
+                    new ZipFile(RECORDS.resolve(release).resolve("stored.zip").toFile())) {
+                if (zip.getEntry(file) != null) {
+                    found.add(release);
+                }
+            }
+        }
+        return found;
     }
 
     @ParameterizedTest
@@ -71,6 +90,7 @@ final class StoredFilesIT {
     void aDataDirectoryKeepsItsKeysAndAcceptsWrites(String release) throws Exception {
         unpack(release);
         startNode("data");
+        assertRetries();
         assertKeys(true);
         assertLocks();
         minos(0, "kv", "put", "new", "1", "--endpoint", address);
@@ -82,6 +102,7 @@ final class StoredFilesIT {
         unpack(release);
         minos(0, "kv", "restore", file("backup"), "--id", "n1", "--data", file("restored"));
         startNode("restored");
+        assertRetries();
         assertKeys(true);
         assertLocks();
 
@@ -101,6 +122,35 @@ final class StoredFilesIT {
             minos(0, "report", run);
             String page = Files.readString(Path.of(run, "report.html"));
             assertTrue(page.contains(code == 0 ? "Counters count every add once" : "which this scenario forbids"), run);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithSearches")
+    void aSearchKeepsItsExitCodeAndItsFinding(String release) throws Exception {
+        unpack(release);
+        JsonNode finding = new ObjectMapper()
+                .readTree(directory.resolve("search.json").toFile())
+                .requiredAt("/findings/0");
+        minos(1, "report", "--exit-code", file("runs/search"));
+        String page = Files.readString(directory.resolve("runs/search/report.html"));
+        assertTrue(page.contains(finding.required("description").asText()), finding::toString);
+        minos(1, "check", file("runs/search/" + finding.required("run").asText()));
+    }
+
+    /** A write that is sent again with its Idempotency-Key gets the recorded response. Records up to 0.4.0 have none. */
+    private void assertRetries() throws Exception {
+        Path writes = directory.resolve("retries.json");
+        if (Files.exists(writes)) {
+            ObjectMapper json = new ObjectMapper();
+            for (JsonNode write : json.readTree(writes.toFile())) {
+                HttpRequest retry = request("PUT", write.path("path").asText())
+                        .header("Idempotency-Key", write.path("Idempotency-Key").asText())
+                        .build();
+                String response =
+                        http.send(retry, HttpResponse.BodyHandlers.ofString()).body();
+                assertEquals(write.path("response"), json.readTree(response));
+            }
         }
     }
 
@@ -162,12 +212,16 @@ final class StoredFilesIT {
     }
 
     private HttpResponse<byte[]> send(String method, String path) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + path))
-                .method(method, HttpRequest.BodyPublishers.noBody())
+        HttpRequest request = request(method, path)
                 .header("Accept", path.startsWith("/key/") ? "application/octet-stream" : "*/*")
-                .timeout(Duration.ofSeconds(30))
                 .build();
         return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    private HttpRequest.Builder request(String method, String path) {
+        return HttpRequest.newBuilder(URI.create("http://" + address + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .timeout(Duration.ofSeconds(30));
     }
 
     private static void minos(int code, String... words) {
