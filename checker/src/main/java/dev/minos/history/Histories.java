@@ -1,8 +1,7 @@
 package dev.minos.history;
 
-import dev.minos.history.internal.column.HistoryDraft;
-import dev.minos.history.internal.format.Functions;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.format.HistoryFile.Naming;
 import dev.minos.history.internal.write.EdnWriter;
 import dev.minos.history.internal.write.JsonlWriter;
 import java.io.BufferedWriter;
@@ -40,7 +39,8 @@ public final class Histories {
      * @throws HistoryFormatException naming file, line and what was expected there
      */
     public static History read(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
-        return History.of(new HistoryFile(file, options, List.of()).read(bytesRead));
+        HistoryFile source = new HistoryFile(file, options, List.of());
+        return source.read(Naming.AS_WRITTEN, bytesRead).history();
     }
 
     /**
@@ -58,9 +58,8 @@ public final class Histories {
      */
     public static History readStandardized(Path file, ReadOptions options, List<String> fields, LongConsumer bytesRead)
             throws IOException {
-        HistoryDraft draft = new HistoryFile(file, options, fields).read(bytesRead);
-        Functions.standardize(draft, file.toString());
-        return History.of(draft);
+        HistoryFile source = new HistoryFile(file, options, fields);
+        return source.read(Naming.STANDARD, bytesRead).history();
     }
 
     /**

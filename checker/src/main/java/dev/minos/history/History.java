@@ -61,8 +61,8 @@ public final class History {
         this.notes = notes;
     }
 
-    /** Takes over the columns of {@code draft}, which must not be added to afterwards. */
-    static History of(HistoryDraft draft) {
+    /** Takes over the columns of {@code draft}, which must not be added to afterwards. This method is not API. */
+    public static History of(HistoryDraft draft) {
         return of(draft, draft.columns);
     }
 

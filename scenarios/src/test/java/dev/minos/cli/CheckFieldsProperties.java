@@ -201,11 +201,29 @@ class CheckFieldsProperties {
         assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(output).find(), output);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            f,value,start,end,got;put,[x 1],1,2,;get,[y nil],3,4,;get,[x nil],5,6,1 | output=got       | ^0(?!.*ignored)
+            f,value,start,end,got;put,[x 1],1,2,;get,[x 1],3,4,                     | output=got       | ^1.*"value" is ignored
+            f,value,start,end,hit;put,[x 1],1,2,;get,[y 0],3,4,false                | absent=hit:false | ^0
+            f,value,start,end,hit;put,[x 1],1,2,;get,[x 1],3,4,false                | absent=hit:false | ^1
+            f,key,value,start,end,got;put,x,1,1,2,;get,y,[1 2],3,4,                 | output=got       | ^0
+            f,value,start,end,got;put,[x 1],1,2,;get,x,3,4,                         | output=got       | ^65
+            {'f':'put','value':[1,1],'start':1,'end':2};{'f':'get','value':[2,null],'got':null,'start':3,'end':4} | output=got | ^0
+            {'f':'put','value':[1,1],'start':1,'end':2};{'f':'get','value':[1,null],'got':null,'start':3,'end':4} | output=got | ^1
+            {:process 0 :type :invoke :f :read :value [1 nil]};{:process 0 :type :ok :f :read :value [1 5] :got nil} | output=got | ^0
+            """)
+    void aReadOfNothingKeepsItsIndependentKey(String lines, String rule, String pattern) throws IOException {
+        String output = check(lines.replace(';', '\n').replace('\'', '"') + "\n", List.of(rule), "--independent");
+        assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(output).find(), output);
+    }
+
     /** The exit code and the output. */
-    private static String check(String text, List<String> rules) throws IOException {
+    private static String check(String text, List<String> rules, String... options) throws IOException {
         Path file = Files.writeString(Files.createTempFile("history", ""), text);
         try {
             List<String> arguments = new ArrayList<>(List.of("check", file.toString()));
+            arguments.addAll(List.of(options));
             if (!rules.isEmpty()) {
                 arguments.addAll(List.of("--field", String.join(",", rules)));
             }

@@ -48,7 +48,7 @@ final class CsvCells {
         return typed instanceof List<?> || (typed != null && typed.toString().equals(text)) ? typed : text;
     }
 
-    private static @Nullable Object value(String text) {
+    static @Nullable Object value(String text) {
         boolean list = text.startsWith("[") && text.endsWith("]");
         if (!list && !(text.startsWith("{") && text.endsWith("}"))) {
             return scalar(text);

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +31,9 @@ final class FieldGuesses {
     /** Taking the node for a key or an outcome would excuse a split brain. */
     private static final String NODES = "(?i)(.*\\.)?((server|replica|host|endpoint|peer)(_?id)?|node_?id)";
 
-    final List<Map<String, String>> records;
-    final List<Integer> all;
-    final List<String> free;
+    private final List<Map<String, String>> records;
+    private final List<Integer> all;
+    private final List<String> free;
     /** The field of each meaning. */
     private final Map<String, String> fields = new HashMap<>();
 
@@ -45,25 +46,20 @@ final class FieldGuesses {
     FieldGuesses(FieldSample sample) {
         records = sample.records;
         all = IntStream.range(0, records.size()).boxed().toList();
-        free = new ArrayList<>(records.stream()
-                .flatMap(record -> record.keySet().stream())
-                .distinct()
+        Set<String> names = new LinkedHashSet<>();
+        records.forEach(record -> names.addAll(record.keySet()));
+        free = new ArrayList<>(names.stream()
                 .filter(field -> FieldRule.isPrintable(field) && !field.contains(":") && !field.matches(NODES))
                 .limit(FieldSample.MOST_FIELDS)
                 .toList());
         take(
                 "type",
-                field -> contents(all, field).size() <= MOST_WORDS
-                                && !invocationWord(field).isEmpty()
-                        ? 1
-                        : 0);
+                field -> contents(field).size() > MOST_WORDS
+                                || invocationWord(field).isEmpty()
+                        ? 0
+                        : 1);
         invoke = invocationWord(field("type"));
-        take(
-                "f",
-                field -> !contents(all, field).isEmpty()
-                                && contents(all, field).stream().allMatch(Functions::isKnown)
-                        ? (Header.columnOf(field) == Column.F ? 2 : 1)
-                        : 0);
+        take("f", field -> !holdsFunctions(field) ? 0 : Header.columnOf(field) == Column.F ? 2 : 1);
         byNames();
         take("f", field -> field.matches("(?i).*(kind|type|op|cmd)") ? 1 : 0);
         if (!knows("f")) {
@@ -76,13 +72,9 @@ final class FieldGuesses {
         }
         functionCodes();
         values();
-        take(
-                "outcome",
-                field -> contents(all, field).stream()
-                                .anyMatch(word -> outcome(word) == Outcome.OK && !word.equalsIgnoreCase("true"))
-                        ? 1
-                        : 0);
-        renames();
+        Predicate<String> saysOk = word -> outcome(word) == Outcome.OK && !word.equalsIgnoreCase("true");
+        take("outcome", field -> contents(field).stream().anyMatch(saysOk) ? 1 : 0);
+        renames(new Header(List.copyOf(names)));
     }
 
     /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
@@ -105,36 +97,25 @@ final class FieldGuesses {
     @Nullable
     String certain() {
         String rule = "f=" + field("f");
-        return layout.contains(rule)
-                        && !rule.contains(".")
-                        && contents(all, field("f")).stream().allMatch(Functions::isKnown)
-                ? rule
-                : null;
+        return layout.contains(rule) && !rule.contains(".") && holdsFunctions(field("f")) ? rule : null;
+    }
+
+    private boolean holdsFunctions(String field) {
+        return !contents(field).isEmpty() && contents(field).stream().allMatch(Functions::isKnown);
     }
 
     /** Keeps the fields that the reader would not find, or would take for something else. */
-    private void renames() {
-        Header header = new Header(records.stream()
-                .flatMap(record -> record.keySet().stream())
-                .distinct()
-                .toList());
+    private void renames(Header header) {
         Map<String, String> found = new LinkedHashMap<>(Map.of("type", "type"));
         for (Column column : Column.values()) {
             boolean ofEvents = column.label().matches("process|f|key|value|error|actual|mode|node");
-            found.put(
-                    meaning(column),
-                    invoke.isEmpty()
-                            ? (header.has(column) ? header.name(column) : "")
-                            : ofEvents ? column.label() : "");
+            String inRows = header.has(column) ? header.name(column) : "";
+            found.put(meaning(column), invoke.isEmpty() ? inRows : ofEvents ? column.label() : "");
         }
-        layout.addAll(
-                0,
-                found.keySet().stream()
-                        .filter(meaning -> fields.containsKey(meaning)
-                                && !field(meaning).equals(found.get(meaning))
-                                && !field(meaning).equals("err"))
-                        .map(meaning -> meaning + "=" + field(meaning))
-                        .toList());
+        found.keySet().removeIf(meaning -> !knows(meaning) || field(meaning).equals("err"));
+        found.keySet().removeIf(meaning -> field(meaning).equals(found.get(meaning)));
+        Stream<String> rules = found.keySet().stream().map(meaning -> meaning + "=" + field(meaning));
+        layout.addAll(0, rules.toList());
     }
 
     private static String meaning(Column column) {
@@ -153,16 +134,16 @@ final class FieldGuesses {
             } else if ((column == Column.VALUE && field.matches("(?i)(out|re[spt]).*\\..*"))
                     || (column == Column.OUTCOME
                             && field.matches("(?i).*result")
-                            && !contents(all, field).stream().allMatch(word -> word.matches("\\D{2,}")))) {
+                            && !contents(field).stream().allMatch(word -> word.matches("\\D{2,}")))) {
                 meaning = "output";
             }
             // Beside a type that states the outcome, a flag such as "ok" means something else.
             boolean isFlag = column == Column.OUTCOME
-                    && (field.contains(".") || contents(all, field("type")).contains("ok"));
+                    && (field.contains(".") || contents(field("type")).contains("ok"));
             boolean isTime = column == Column.START || column == Column.END;
             if (column != null
                     && !(isFlag && meaning.equals("outcome"))
-                    && !(isTime && (!invoke.isEmpty() || contents(all, field).contains("true")))
+                    && !(isTime && (!invoke.isEmpty() || contents(field).contains("true")))
                     && fields.putIfAbsent(meaning, field) == null) {
                 free.remove(field);
             }
@@ -172,9 +153,9 @@ final class FieldGuesses {
     }
 
     private String invocationWord(String field) {
-        return contents(all, field).stream()
+        return contents(field).stream()
                 .filter(word -> word.matches("(?i)inv(oke|ocation)?|call|start|begin|req(uest)?"))
-                .filter(word -> 3 * where(all, r -> cell(r, field).equals(word)).size() >= all.size())
+                .filter(word -> 3 * where(r -> cell(r, field).equals(word)).size() >= all.size())
                 .findFirst()
                 .orElse("");
     }
@@ -182,16 +163,10 @@ final class FieldGuesses {
     /** The start and the end are the two numbers or times of a row that are closest to each other. */
     private void times() {
         take("duration", field -> field.matches(DURATIONS) ? 1 : 0);
-        take(
-                "start",
-                start -> knows("end")
-                        ? closeness(start, field("end"))
-                        : free.stream()
-                                .mapToDouble(end -> closeness(start, end))
-                                .max()
-                                .orElse(0));
+        List<String> ends = knows("end") ? List.of(field("end")) : free;
+        take("start", start -> ends.stream().map(end -> closeness(start, end)).reduce(0.0, Math::max));
         take("end", end -> closeness(field("start"), end));
-        contents(where(all, r -> time(get(r, "end")) <= 0 && time(get(r, "end")) < time(get(r, "start"))), field("end"))
+        contents(where(r -> time(get(r, "end")) <= 0 && time(get(r, "end")) < time(get(r, "start"))), field("end"))
                 .stream()
                 .limit(1)
                 .forEach(never -> layout.add("info=" + field("end") + ":" + never));
@@ -217,7 +192,7 @@ final class FieldGuesses {
     }
 
     private void events() {
-        for (String word : contents(all, field("type"))) {
+        for (String word : contents(field("type"))) {
             if (!JepsenEvents.isType(Header.plain(word))) {
                 Outcome outcome = outcome(word);
                 String meaning = word.equals(invoke)
@@ -265,7 +240,7 @@ final class FieldGuesses {
 
     /** A function that is a digit or a letter is known by the fields that its operations fill. */
     private void functionCodes() {
-        for (String code : contents(all, field("f")).stream()
+        for (String code : contents(field("f")).stream()
                 .filter(f -> f.length() == 1)
                 .sorted()
                 .toList()) {
@@ -282,7 +257,7 @@ final class FieldGuesses {
 
     /** Reads return what was written, and they do so under the same key. */
     private void values() {
-        List<Integer> writes = where(all, r -> f(r).matches(UPDATES));
+        List<Integer> writes = where(r -> f(r).matches(UPDATES));
         List<Integer> reads = reads();
         if (contents(writes, field("value")).isEmpty() && !writes.isEmpty() && knows("value")) {
             fields.putIfAbsent("output", field("value"));
@@ -302,19 +277,12 @@ final class FieldGuesses {
                 fields.remove("outcome");
             }
             // A field that every write fills with something else, such as an id, holds no results.
-            take(
-                    "output",
-                    field -> writes.stream().allMatch(r -> cell(r, field).matches(".*[1-9].*"))
-                                    && 2
-                                                    * where(
-                                                                    writes,
-                                                                    r -> cell(r, field)
-                                                                            .equals(get(r, "value")))
-                                                            .size()
-                                            <= writes.size()
-                            ? 0
-                            : where(reads, r -> written.contains(cell(r, field)))
-                                    .size());
+            take("output", field -> {
+                List<Integer> echoes = where(writes, r -> cell(r, field).equals(get(r, "value")));
+                List<Integer> results = where(reads, r -> written.contains(cell(r, field)));
+                boolean isFilled = writes.stream().allMatch(r -> cell(r, field).matches(".*[1-9].*"));
+                return isFilled && 2 * echoes.size() <= writes.size() ? 0 : results.size();
+            });
         }
         List<Integer> answered = where(reads, r -> written.contains(result(r)));
         take("key", field -> {
@@ -351,7 +319,7 @@ final class FieldGuesses {
     }
 
     List<Integer> reads() {
-        return where(all, r -> completes(r) && RowHistory.QUERIES.contains(f(r)));
+        return where(r -> completes(r) && RowHistory.QUERIES.contains(f(r)));
     }
 
     boolean returnsData(int r) {
@@ -387,11 +355,27 @@ final class FieldGuesses {
         return records.get(r).getOrDefault(field, "");
     }
 
+    boolean isEmptyString(int r, String field) {
+        return "".equals(records.get(r).get(field));
+    }
+
+    List<String> fieldsWithoutMeaning() {
+        return List.copyOf(free);
+    }
+
+    Set<String> contents(String field) {
+        return contents(all, field);
+    }
+
     Set<String> contents(List<Integer> some, String field) {
         return some.stream()
                 .map(r -> cell(r, field))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    List<Integer> where(Predicate<Integer> test) {
+        return where(all, test);
     }
 
     static List<Integer> where(List<Integer> some, Predicate<Integer> test) {

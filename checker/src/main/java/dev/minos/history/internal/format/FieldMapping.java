@@ -2,6 +2,7 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.ReadOptions.Keys;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.CsvTable;
@@ -16,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,12 @@ public final class FieldMapping implements CsvTable.Mapping {
     private static final int FIRST_NAMED_PROCESS = 1_000_000;
 
     private final List<FieldRule> rules = new ArrayList<>();
+    private final Keys keys;
     private final @Nullable Consumer<Map<String, @Nullable Object>> observer;
     private final Set<String> seen = new HashSet<>();
-    private final Set<String> erased = new TreeSet<>();
-    private final Set<String> shadowed = new TreeSet<>();
+    /** The fields that lost their content, each with the meaning whose field was null. */
+    private final Map<String, String> erased = new TreeMap<>();
+
     private final Map<List<String>, Header> headers = new HashMap<>();
     private final Map<String, Long> processes = new LinkedHashMap<>();
     private final Map<String, String> openFunctions = new HashMap<>();
@@ -40,10 +43,11 @@ public final class FieldMapping implements CsvTable.Mapping {
     private @Nullable Boolean ofRows;
 
     /** An observer receives the records in place of the reader. */
-    public FieldMapping(List<String> rules, @Nullable Consumer<Map<String, @Nullable Object>> observer) {
+    public FieldMapping(List<String> rules, Keys keys, @Nullable Consumer<Map<String, @Nullable Object>> observer) {
         for (String rule : rules) {
             this.rules.add(FieldRule.parse(rule));
         }
+        this.keys = keys;
         this.observer = observer;
         for (FieldRule ok : this.rules) {
             needsOk |= ok.meaning().equals("ok")
@@ -61,7 +65,9 @@ public final class FieldMapping implements CsvTable.Mapping {
 
     /** The standard fields that had content where the field that is named in their place was null. */
     List<String> shadowed() {
-        return List.copyOf(shadowed);
+        return erased.keySet().stream()
+                .filter(name -> name.equals(erased.get(name)))
+                .toList();
     }
 
     boolean has(String meaning) {
@@ -121,8 +127,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         renamed.forEach((name, content) -> {
             Object standard = to.put(name, content);
             if (content == null && !FieldRule.text(standard).isEmpty()) {
-                shadowed.add(name);
-                erased.add(name);
+                erased.put(name, name);
             }
         });
         renamed.forEach(from::putIfAbsent);
@@ -147,8 +152,8 @@ public final class FieldMapping implements CsvTable.Mapping {
         words.stream().filter(Functions.KNOWN::contains).findFirst().ifPresent(word -> to.put(f, word));
         if (isRow) {
             String function = Functions.standard(FieldRule.text(to.get(f)));
-            if (readsNil(to, function) && header.has(Column.VALUE)) {
-                erase(to, header.name(Column.VALUE));
+            if (readsNil(to, function)) {
+                noteErased(header.name(Column.VALUE), eraseValue(to, header));
             }
             markRow(to, header, outcome(words, function));
         } else if (!FieldRule.text(to.get("process")).equals("nemesis")) {
@@ -170,9 +175,21 @@ public final class FieldMapping implements CsvTable.Mapping {
         return record.keySet().stream().anyMatch(name -> record.get(name) == null && path.startsWith(name + "."));
     }
 
-    private void erase(Map<String, @Nullable Object> record, String name) {
-        if (FieldRule.isSet(record.put(name, null))) {
-            erased.add(BadInput.brief(name));
+    /** Returns the erased value. The key of an independent {@code [key value]} stays. */
+    private @Nullable Object eraseValue(Map<String, @Nullable Object> row, Header header) {
+        Object value = row.replace(header.name(Column.VALUE), null);
+        if (keys == Keys.INDEPENDENT && !header.has(Column.KEY)) {
+            Object typed = value instanceof String text ? CsvCells.value(text.strip()) : value;
+            IndependentValue pair = IndependentValue.of(Operation.READ, typed);
+            row.replace(header.name(Column.VALUE), pair == null ? value : Arrays.asList(pair.key(), null));
+            return pair == null ? null : pair.value();
+        }
+        return value;
+    }
+
+    private void noteErased(String name, @Nullable Object content) {
+        if (FieldRule.isSet(content)) {
+            erased.putIfAbsent(BadInput.brief(name), "output");
         }
     }
 
@@ -198,7 +215,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
         row.put(stated, outcome.equals("absent") ? "ok" : outcome);
         if (outcome.equals("absent")) {
-            row.replace(header.name(Column.VALUE), null);
+            eraseValue(row, header);
             row.replace(header.has(Column.RESULT) ? header.name(Column.RESULT) : "output", null);
         } else if (outcome.equals("info")) {
             row.replace(header.name(Column.END), null);
@@ -247,7 +264,7 @@ public final class FieldMapping implements CsvTable.Mapping {
             return;
         }
         if (readsNil) {
-            erase(event, "value");
+            noteErased("value", event.put("value", null));
         } else if (output != null
                 && (RowHistory.QUERIES.contains(f) || !output.equals(""))
                 && !f.equals(Operation.WRITE)) {
@@ -288,7 +305,7 @@ public final class FieldMapping implements CsvTable.Mapping {
                 to.note(missing);
             }
         }
-        for (String name : erased) {
+        for (String name : erased.keySet()) {
             to.note('"' + name + "\" is ignored where the field that --field names in its place is null");
         }
         if (notOk > 0) {

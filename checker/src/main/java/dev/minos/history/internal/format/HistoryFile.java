@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.Format;
+import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
@@ -22,42 +23,34 @@ import java.util.zip.ZipException;
 /** Reads a file with the reader of its format and the rules of {@code --field}, and guesses the rules that are missing. */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
     /**
-     * A receiver of progress that also learns how the file was read. It passes through the methods of {@code Histories}, so
-     * the public API need not carry these facts. One thread, one file.
+     * @param source the file with the rules that were applied, including a guessed one
+     * @param shadowed the standard fields whose content a rule replaced with null
+     * @param hasIgnoredFields whether the file has fields whose meaning the reader may have missed
+     * @param firstLineOutOfOrder the first line whose time contradicts the order of the lines; 0 if none does
      */
-    public static final class Report implements LongConsumer {
-        private final LongConsumer bytesRead;
-        /** The rules that were applied, including a guessed one. */
-        public List<String> fields = List.of();
-        /** The standard fields whose content a rule replaced with null. */
-        public List<String> shadowed = List.of();
-        /** Whether the file has fields whose meaning the reader may have missed. */
-        public boolean hasIgnoredFields;
-        /** The first line whose time contradicts the order of the lines; 0 if none does. */
-        public long firstLineOutOfOrder;
+    public record Report(
+            History history,
+            HistoryFile source,
+            List<String> shadowed,
+            boolean hasIgnoredFields,
+            long firstLineOutOfOrder) {}
 
-        public Report(LongConsumer bytesRead) {
-            this.bytesRead = bytesRead;
-        }
-
-        @Override
-        public void accept(long bytes) {
-            bytesRead.accept(bytes);
-        }
+    /** Functions keep their names, or get those that the built-in models know. */
+    public enum Naming {
+        AS_WRITTEN,
+        STANDARD
     }
 
     /** A field that holds only names of functions is used at once; any other guess is left to the user. */
-    public HistoryDraft read(LongConsumer bytesRead) throws IOException {
+    public Report read(Naming naming, LongConsumer bytesRead) throws IOException {
+        return read(naming, bytesRead, List.of());
+    }
+
+    private Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
+        FieldMapping mapping = new FieldMapping(fields, options.forFile(file).keys(), null);
+        HistoryDraft draft;
         try {
-            FieldMapping mapping = new FieldMapping(fields, null);
-            HistoryDraft draft = parse(mapping, bytesRead);
-            if (bytesRead instanceof Report report) {
-                report.fields = fields;
-                report.shadowed = mapping.shadowed();
-                report.hasIgnoredFields = draft.columns.hasIgnoredFields;
-                report.firstLineOutOfOrder = draft.columns.firstLineOutOfOrder;
-            }
-            return draft;
+            draft = parse(mapping, bytesRead);
         } catch (HistoryFormatException refusal) {
             if (!Files.isRegularFile(file)) {
                 throw refusal;
@@ -72,10 +65,15 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
                                 + "\" seems to hold durations, but a row needs a start time and an end time";
                 throw new HistoryFormatException(refusal.file(), refusal.line(), refusal.problem() + advice);
             }
-            HistoryDraft draft = with(List.of(certain)).read(bytesRead);
-            draft.note("the functions are taken from \"" + BadInput.brief(certain.substring("f=".length())) + '"');
-            return draft;
+            String note = "the functions are taken from \"" + BadInput.brief(certain.substring("f=".length())) + '"';
+            return with(List.of(certain)).read(naming, bytesRead, List.of(note));
         }
+        notes.forEach(draft::note);
+        if (naming == Naming.STANDARD) {
+            Functions.standardize(draft, file.toString());
+        }
+        var read = draft.columns;
+        return new Report(History.of(draft), this, mapping.shadowed(), read.hasIgnoredFields, read.firstLineOutOfOrder);
     }
 
     /**
@@ -113,7 +111,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
         FieldSample sample = new FieldSample();
         try {
             if (hasNamedFields(format())) {
-                parse(new FieldMapping(fields, sample), bytes -> {});
+                parse(new FieldMapping(fields, options.forFile(file).keys(), sample), bytes -> {});
             }
         } catch (HistoryFormatException | FieldSample.Complete stopped) {
             // The records up to here are sample enough.
@@ -152,7 +150,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
     public static HistoryDraft read(
             Format format, BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
             throws IOException {
-        return read(format, in, file, reading, blocks, new FieldMapping(List.of(), null));
+        return read(format, in, file, reading, blocks, new FieldMapping(List.of(), reading.keys(), null));
     }
 
     private static HistoryDraft read(

@@ -21,14 +21,13 @@ final class OutcomeGuesses {
         if (!layout.knows("f")) {
             return;
         }
-        layout.free.forEach(this::mark);
-        if (has(where(layout.all, r -> layout.get(r, "outcome").equalsIgnoreCase("false")), "(?!read|cas).*")) {
+        layout.fieldsWithoutMeaning().forEach(this::mark);
+        if (has(layout.where(r -> layout.get(r, "outcome").equalsIgnoreCase("false")), "(?!read|cas).*")) {
             marks.add("info=" + layout.field("outcome") + ":false");
         }
         String result = layout.field(layout.knows("output") ? "output" : "value");
         if (marks.stream().noneMatch(mark -> mark.startsWith("absent"))
-                && layout.reads().stream()
-                        .anyMatch(r -> "".equals(layout.records.get(r).get(result)))) {
+                && layout.reads().stream().anyMatch(r -> layout.isEmptyString(r, result))) {
             marks.add("absent=" + result + ":");
         }
     }
@@ -41,12 +40,12 @@ final class OutcomeGuesses {
     /** The rules for the unknown words in the field of outcomes. */
     List<String> words() {
         List<String> rules = new ArrayList<>();
-        for (String word : layout.contents(layout.all, layout.field("outcome")).stream()
+        for (String word : layout.contents(layout.field("outcome")).stream()
                 .limit(MOST_WORDS)
                 .toList()) {
             if (outcome(word) == null) {
                 List<Integer> marked =
-                        where(layout.all, r -> layout.get(r, "outcome").equals(word));
+                        layout.where(r -> layout.get(r, "outcome").equals(word));
                 rules.add((marked.stream().anyMatch(layout::returnsData) ? "ok" : meaningOfWord(marked, word)) + "="
                         + layout.field("outcome") + ":" + word);
             }
@@ -56,9 +55,9 @@ final class OutcomeGuesses {
 
     /** A field varies with the outcome if all reads that returned data agree in it, and some other operations differ. */
     private void mark(String field) {
-        List<Integer> completed = where(layout.all, layout::completes);
+        List<Integer> completed = layout.where(layout::completes);
         Set<String> words = layout.contents(completed, field);
-        Set<String> usual = layout.contents(where(layout.all, layout::returnsData), field);
+        Set<String> usual = layout.contents(layout.where(layout::returnsData), field);
         boolean isUsuallySet = usual.stream().anyMatch(FieldRule::isSet);
         if (words.stream().allMatch(word -> word.matches("(?i)true|false|0|1"))
                 || (!isUsuallySet && words.size() > MOST_WORDS)) {
@@ -82,21 +81,15 @@ final class OutcomeGuesses {
                 flag(field + ":false", unset, set);
                 flag(field, set, unset);
             }
-        } else if (words.size() <= MOST_WORDS
-                && usual.size() <= 1
-                && 2
-                                * where(
-                                                completed,
-                                                r -> usual.contains(layout.cell(r, field))
-                                                        || layout.cell(r, field).isEmpty())
-                                        .size()
-                        >= completed.size()) {
-            words.stream()
-                    .filter(word -> !usual.contains(word) && FieldRule.isPrintable(word))
-                    .forEach(word -> marks.add(meaningOfWord(
-                                    where(completed, r -> layout.cell(r, field).equals(word)), word)
-                            + "=" + field + ":"
-                            + word));
+        } else if (words.size() <= MOST_WORDS && usual.size() <= 1) {
+            words.removeAll(usual);
+            List<Integer> unusual = where(completed, r -> words.contains(layout.cell(r, field)));
+            for (String word : words) {
+                if (2 * unusual.size() <= completed.size() && FieldRule.isPrintable(word)) {
+                    List<Integer> marked = where(unusual, r -> word.equals(layout.cell(r, field)));
+                    marks.add(meaningOfWord(marked, word) + "=" + field + ":" + word);
+                }
+            }
         }
     }
 

@@ -230,6 +230,7 @@ public final class RowHistory {
         if (hasAppends && (column == Column.VALUE || column == Column.RESULT)) {
             return CsvCells.spelled(row, column, hasBrackets);
         }
-        return cells == Cells.CSV ? CsvCells.value(row, column) : row.get(column);
+        Object cell = row.get(column);
+        return cells == Cells.CSV && cell instanceof String ? CsvCells.value(row, column) : cell;
     }
 }

@@ -3,7 +3,6 @@ package dev.minos.history.internal.format;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.minos.history.Histories;
 import dev.minos.history.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +16,10 @@ class HistoryFileTest {
 
     @Test
     void theReportKeepsTheGuessedRule(@TempDir Path directory) throws IOException {
-        HistoryFile.Report report = new HistoryFile.Report(bytes -> {});
-        Histories.readStandardized(Files.writeString(directory.resolve("h"), TABLE), ReadOptions.detect(), report);
-        assertEquals(List.of("f=what"), report.fields);
+        Path file = Files.writeString(directory.resolve("h"), TABLE);
+        HistoryFile.Report report =
+                new HistoryFile(file, ReadOptions.detect(), List.of()).read(HistoryFile.Naming.STANDARD, bytes -> {});
+        assertEquals(List.of("f=what"), report.source().fields());
     }
 
     @Test

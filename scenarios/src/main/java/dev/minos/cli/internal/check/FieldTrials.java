@@ -2,7 +2,6 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.history.Format;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.format.FieldRule;
@@ -24,11 +23,10 @@ final class FieldTrials {
 
     static List<JudgedMode> check(HistoryJudge judge, HistoryFile source, Format format, Duration limit)
             throws IOException {
-        History history = Histories.readStandardized(source.file(), source.options(), source.fields(), bytes -> {});
+        History history = source.read(HistoryFile.Naming.STANDARD, bytes -> {}).history();
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
-        return judge.silent(brief, HistoryJudge.Depth.TRIAL)
-                .byModel(source.file(), format, history, null)
-                .modes();
+        HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
+        return new ModelJudge(silent, source.file(), format, null).of(history).modes();
     }
 
     /** Returns the results of the trial of these rules; empty if it has none. */

@@ -1,35 +1,18 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.checker.BoundedStaleness;
 import dev.minos.checker.CheckOptions;
-import dev.minos.checker.CheckResult;
-import dev.minos.checker.Invariants;
-import dev.minos.checker.Linearizability;
-import dev.minos.checker.Models;
-import dev.minos.checker.NilRead;
-import dev.minos.checker.Validity;
-import dev.minos.checker.Verdict;
-import dev.minos.checker.measure.Consistency;
-import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.txn.MalformedTransactionException;
-import dev.minos.cli.internal.model.Hints;
-import dev.minos.cli.internal.model.IgnoredFailures;
 import dev.minos.cli.internal.model.ModelChoice;
-import dev.minos.cli.internal.model.Recognition;
-import dev.minos.fault.Durations;
 import dev.minos.history.Format;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
-import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.maelstrom.EchoWorkload;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
@@ -45,13 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.IntConsumer;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and judges the history of one file.
+ * Reads the history of one file, and has it judged by its run's workload or by a {@link ModelJudge}.
  *
  * @param fields the rules of {@code --field}
  * @param mode the one read mode to judge; null for all
@@ -78,29 +58,8 @@ public record HistoryJudge(
         MEASURES
     }
 
-    /**
-     * What a model's checker found.
-     *
-     * @param level the consistency levels that were asked for; null if the model has none
-     * @param vacuous why nothing was observed; null if something was
-     */
-    record Found(
-            CheckResult check,
-            int keys,
-            @Nullable String level,
-            boolean linearizability,
-            @Nullable String vacuous,
-            List<String> notes,
-            List<String> hints) {
-        Found(CheckResult check, int keys, @Nullable String level, boolean linearizability, @Nullable String vacuous) {
-            this(check, keys, level, linearizability, vacuous, List.of(), List.of());
-        }
-    }
-
     /** @param model the name of the model, or of the workload whose checker was used */
     record Results(String model, int keys, List<JudgedMode> modes, List<String> notes) {}
-
-    private static final int READS_LOOKED_AT = 100;
 
     /** The same with other options and no progress line. */
     HistoryJudge silent(CheckOptions other, Depth wanted) {
@@ -154,14 +113,13 @@ public record HistoryJudge(
             RunVerdict verdict = new RecordedRun(directory).recheck(none);
             return new JudgedHistory(file, Format.JSONL.label(), "", none, 0, List.of(), verdict, true, List.of());
         }
-        Format format = format(content);
         boolean isRun = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
-        HistoryFile.Report report = new HistoryFile.Report(progress.reading(Files.size(content)));
+        HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields);
+        Format format = source.format();
         // A run's workload knows its operations by the names that it gave them.
-        History history = isRun
-                ? Histories.read(content, reading, report)
-                : Histories.readStandardized(content, reading, fields, report);
-        HistoryFile source = new HistoryFile(content, reading, report.fields);
+        HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : HistoryFile.Naming.STANDARD;
+        HistoryFile.Report report = source.read(naming, progress.reading(Files.size(content)));
+        History history = report.history();
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
@@ -172,22 +130,25 @@ public record HistoryJudge(
         Judge own = run == null ? null : ownJudge(run);
         Results found;
         try {
-            found = run != null && own != null ? recheck(history, run, own) : byModel(file, format, history, run);
+            found = run != null && own != null
+                    ? recheck(history, run, own)
+                    : new ModelJudge(this, file, format, run).of(history);
         } catch (MalformedTransactionException e) {
             throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            List<String> guess =
-                    run == null && isHomeMade(format) ? source.guessFields().get(0) : List.of();
+            List<String> guess = run == null && isHomeMade(format)
+                    ? report.source().guessFields().get(0)
+                    : List.of();
             throw guess.isEmpty() ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
         List<String> notes = new ArrayList<>(history.notes());
+        List<JudgedMode> modes = found.modes();
         if (run == null) {
-            UnusedInput unused = new UnusedInput(this, source, format, history, report);
-            found = new Results(found.model(), found.keys(), unused.warn(found.modes()), found.notes());
+            UnusedInput unused = new UnusedInput(this, format, report);
+            modes = unused.warn(modes);
             notes.addAll(unused.notes());
         }
-        List<ModeResult> results =
-                found.modes().stream().map(JudgedMode::result).toList();
+        List<ModeResult> results = modes.stream().map(JudgedMode::result).toList();
         RunVerdict verdict = run == null
                 ? Verdicts.of(results, RunRecord.NONE)
                 : own != null && mode == null ? run.verdict(history, results) : run.verdictOfOnly(results);
@@ -214,7 +175,7 @@ public record HistoryJudge(
             notes.add("--measure applies only to reads of registers, and this is '" + found.model() + "'");
         }
         return new JudgedHistory(
-                file, format.label(), found.model(), history, found.keys(), found.modes(), verdict, run != null, notes);
+                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes);
     }
 
     /** A run is checked as its scenario says; null if an option asks for something else. */
@@ -245,229 +206,10 @@ public record HistoryJudge(
         return new Results(judge.workload().kind().word(), history.byKey().size(), judged, List.of());
     }
 
-    Results byModel(Path file, Format format, History history, @Nullable RecordedRun run) {
-        // Our own format claims to have tested something; a foreign file is what it is.
-        boolean mustObserve = format == Format.JSONL || failOnVacuous;
-        String model = transactions.model(models, history);
-        if (model != null) {
-            return ofTransactions(model, history, format, mustObserve);
-        }
-        if (models.name() == null && mode == null && maxStaleness == null && isEcho(history)) {
-            JudgedMode echo = JudgedMode.of("", "return every payload", EchoWorkload.check(history));
-            return new Results("echo", 0, List.of(echo), List.of());
-        }
-        ModelChoice.Chosen chosen =
-                models.forHistory(history, format, reading.forFile(file).keys());
-        List<JudgedMode> judged = new ArrayList<>();
-        for (String each : modes(history)) {
-            judged.add(judge(each == null ? history : history.withReadsOf(each), each, chosen, run, mustObserve));
-        }
-        return new Results(chosen.model().name(), history.byKey().size(), judged, notes(history, format, file, chosen));
-    }
-
-    private static boolean isEcho(History history) {
-        return IntStream.range(0, history.size()).allMatch(op -> history.f(op).equals("echo"))
-                && IntStream.range(0, history.size()).anyMatch(op -> history.ended(op) != History.NEVER);
-    }
-
-    private Results ofTransactions(String model, History history, Format format, boolean mustObserve) {
-        if (mode != null || maxStaleness != null) {
-            throw new IllegalArgumentException(
-                    (mode != null ? "--mode" : "--max-staleness") + " does not apply to the model " + model);
-        }
-        progress.checking(null, 0);
-        long start = System.nanoTime();
-        Found found = transactions.check(model, history, format, models.initial(), options.timeout());
-        CheckResult check = checked(found, mustObserve);
-        ModeResult result = result(null, found, check, null, System.nanoTime() - start);
-        JudgedMode only = new JudgedMode(result, check, null, found.vacuous(), found.hints());
-        List<String> notes = new ArrayList<>(found.notes());
-        Recognition bank = models.name() == null && model.equals("bank") ? Recognition.ofBank(history, models) : null;
-        if (bank != null) {
-            notes.add(bank.note());
-        }
-        return new Results(model, found.keys(), List.of(only), notes);
-    }
-
-    private List<String> notes(History history, Format format, Path file, ModelChoice.Chosen chosen) {
-        List<String> notes = new ArrayList<>(chosen.notes());
-        if (Models.invariant(chosen.model())) {
-            notes.add(chosen.model().name() + " checks an invariant that is weaker than linearizability");
-        }
-        if (reading.forFile(file).keys() == ReadOptions.Keys.NONE
-                && format != Format.JSONL
-                && !chosen.model().name().startsWith("set")
-                && looksIndependent(history)) {
-            notes.add("every value read is a pair; if these are Jepsen's [key value], use --independent");
-        }
-        if (IntStream.range(0, history.size())
-                .anyMatch(op -> history.f(op).equals("dequeue")
-                        && history.values().get(history.argument(op)) instanceof List<?> pair
-                        && pair.size() == 2)) {
-            notes.add("a dequeue is invoked with a pair; if these are Jepsen's [key value], use --independent");
-        }
-        return notes;
-    }
-
-    /** Whether the first reads all returned pairs, as those of Jepsen's independent workloads do. */
-    private static boolean looksIndependent(History history) {
-        int reads = 0;
-        for (int i = 0; i < history.size() && reads < READS_LOOKED_AT; i++) {
-            if (history.f(i).equals(Operation.READ) && history.outcome(i) == Outcome.OK) {
-                reads++;
-                if (!(history.values().get(history.result(i)) instanceof List<?> pair) || pair.size() != 2) {
-                    return false;
-                }
-            }
-        }
-        return reads > 0;
-    }
-
-    private Format format(Path file) throws IOException {
-        return new HistoryFile(file, reading, fields).format();
-    }
-
     /** The options with the model for this history. */
     public CheckOptions fitting(Path file, History history) throws IOException {
-        return options.withModel(
-                models.forHistory(history, format(file), reading.forFile(file).keys())
-                        .model());
-    }
-
-    /** The modes to judge: a single null when reads name none. */
-    private List<@Nullable String> modes(History history) {
-        List<String> modes = history.modes();
-        if (mode != null) {
-            if (!modes.contains(mode)) {
-                throw new IllegalArgumentException("no read has the mode " + mode
-                        + (modes.isEmpty()
-                                ? "; the reads have no modes"
-                                : "; their modes are " + String.join(", ", modes)));
-            }
-            return List.of(mode);
-        }
-        List<@Nullable String> all = new ArrayList<>(modes);
-        if (all.isEmpty()) {
-            all.add(null);
-        }
-        return all;
-    }
-
-    private JudgedMode judge(
-            History history,
-            @Nullable String named,
-            ModelChoice.Chosen chosen,
-            @Nullable RecordedRun run,
-            boolean mustObserve) {
-        CheckOptions fitting = options.withModel(chosen.model());
-        int keys = history.byKey().size();
-        CheckResult decided = decide(history, fitting, progress.checking(named, keys));
-        Verdict verdict = Objects.requireNonNull(decided.verdict());
-        progress.doing("measuring");
-        ModeConsistency measures = depth != Depth.MEASURES || !Models.register(fitting.model())
-                ? null
-                : Consistency.measure(
-                        named,
-                        history,
-                        fitting,
-                        maxStaleness == null ? verdict : Linearizability.check(history, fitting));
-        progress.doing("looking for hints");
-        // The options of a run of ours are known, and it records an unknown outcome as such.
-        List<String> hints = verdict instanceof Verdict.Violated violated
-                        && run == null
-                        && depth != Depth.TRIAL
-                        && maxStaleness == null
-                ? Hints.of(history, chosen, options, violated)
-                : List.of();
-        boolean invariant = Models.invariant(fitting.model());
-        String vacuous = verdict instanceof Verdict.Violated ? null : gap(history, named, fitting);
-        if (verdict instanceof Verdict.Linearizable && vacuous == null && maxStaleness != null) {
-            String tooShort = TimeScale.tooShort(history, maxStaleness);
-            decided = tooShort == null ? decided : CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
-        }
-        for (String warning : warnings(history, fitting, run == null ? chosen.format() : null, decided.validity())) {
-            decided = decided.withWarning(warning);
-        }
-        String level = maxStaleness == null ? null : "fresh within " + Durations.text(maxStaleness);
-        Found found = new Found(decided, keys, level, !invariant && level == null, vacuous);
-        CheckResult check = checked(found, mustObserve);
-        Expectation expected = run == null || named == null || maxStaleness != null ? null : run.expectation(named);
-        ModeResult result = Judge.measured(result(named, found, check, expected, verdict.nanos()), null, measures);
-        return new JudgedMode(result, check, invariant ? null : history, vacuous, hints);
-    }
-
-    /** What the check ignored or assumed, if that could change its result. The format is null for a run. */
-    private List<String> warnings(History history, CheckOptions fitting, @Nullable Format format, Validity validity) {
-        List<String> warnings = new ArrayList<>();
-        if (validity == Validity.VALID && depth != Depth.TRIAL) {
-            warnings.addAll(Linearizability.warnings(history, fitting));
-            IntPredicate doubted =
-                    format != null && isHomeMade(format) ? IgnoredFailures.failuresOfReadsOnly(history) : op -> false;
-            boolean takesFields = format != null && HistoryFile.hasNamedFields(format);
-            warnings.addAll(IgnoredFailures.warnings(
-                    history, fitting, doubted, takesFields, (other, brief) -> decide(other, brief, done -> {})));
-        }
-        if (validity != Validity.UNKNOWN && maxStaleness != null) {
-            warnings.addAll(TimeScale.warnings(history));
-        }
-        return warnings;
-    }
-
-    private CheckResult decide(History history, CheckOptions fitting, IntConsumer keysDone) {
-        if (history.size() == 0) {
-            return CheckResult.of(
-                    new Verdict.Unknown("there is nothing to check: the file holds no operation", List.of(), 0));
-        }
-        if (maxStaleness != null) {
-            return BoundedStaleness.check(history, maxStaleness, fitting);
-        }
-        return Models.invariant(fitting.model())
-                ? Invariants.check(history, fitting, keysDone)
-                : CheckResult.of(Linearizability.check(history, fitting, keysDone));
-    }
-
-    /** The result, but unknown instead of valid if something had to be observed and nothing was. */
-    private static CheckResult checked(Found found, boolean mustObserve) {
-        if (!mustObserve || found.vacuous() == null || found.check().validity() != Validity.VALID) {
-            return found.check();
-        }
-        Verdict verdict = found.check().verdict();
-        return CheckResult.of(new Verdict.Unknown(
-                "there is nothing to check: " + found.vacuous(), verdict == null ? List.of() : verdict.keys(), 0));
-    }
-
-    /** Without an expectation, a violation fails the check. */
-    private static ModeResult result(
-            @Nullable String named, Found found, CheckResult check, @Nullable Expectation expected, long nanos) {
-        ModeResult.Subject subject = new ModeResult.Subject(
-                named == null ? "the operations" : named + " reads",
-                "are valid",
-                found.level(),
-                found.linearizability(),
-                false);
-        Expectation strict = found.linearizability() ? Expectation.LINEARIZABLE : Expectation.KEPT;
-        return Judge.result(
-                Objects.requireNonNullElse(named, ""),
-                subject,
-                Objects.requireNonNullElse(expected, strict),
-                check,
-                Judge.size(found.check(), found.keys(), "", nanos));
-    }
-
-    /** Why the history would pass whatever the store did; null if something was observed. */
-    private static @Nullable String gap(History history, @Nullable String named, CheckOptions fitting) {
-        History observers =
-                named == null ? history : history.select(i -> history.f(i).equals(Operation.READ));
-        if (!Linearizability.isVacuous(observers, fitting)) {
-            return null;
-        }
-        if (IntStream.range(0, history.size()).noneMatch(i -> history.outcome(i) == Outcome.OK || history.refused(i))) {
-            return "no operation is known to have happened";
-        }
-        if (!Linearizability.isVacuous(
-                observers, fitting.withModel(Models.withNilRead(NilRead.ABSENT, fitting.model())))) {
-            return "every read returned nil, which says nothing with --nil-read any";
-        }
-        return named == null ? "no read or CAS completed" : "no read of this mode completed";
+        Format format = new HistoryFile(file, reading, fields).format();
+        ReadOptions.Keys keys = reading.forFile(file).keys();
+        return options.withModel(models.forHistory(history, format, keys).model());
     }
 }

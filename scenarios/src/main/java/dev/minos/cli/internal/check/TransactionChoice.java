@@ -58,12 +58,12 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
         return model != null ? model.text() : Recognition.ofBank(history, models) != null ? BANK : null;
     }
 
-    HistoryJudge.Found check(
+    ModelJudge.Found check(
             String model, History history, Format format, @Nullable InitialOption initial, Duration timeout) {
         if (model.equals(BANK)) {
             CheckResult result = Bank.check(history, bank, timeout);
             boolean alone = result.operations() == 1 && bank.total() == null;
-            return new HistoryJudge.Found(
+            return new ModelJudge.Found(
                     result, 0, null, false, alone ? "one read has no total to be compared with" : null);
         }
         TransactionModel kind = Arrays.stream(TransactionModel.values())
@@ -78,7 +78,7 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
                 .filter(level -> found.validity(level) == Validity.INVALID)
                 .toList();
         List<IsolationLevel> named = refuted.isEmpty() ? wanted : refuted;
-        return new HistoryJudge.Found(
+        return new ModelJudge.Found(
                 found.resultEvenIfVacuous(),
                 found.keys(),
                 named.stream().map(IsolationLevel::text).distinct().collect(Collectors.joining(", ")),

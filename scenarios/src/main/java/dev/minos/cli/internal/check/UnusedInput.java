@@ -46,20 +46,17 @@ final class UnusedInput {
     }
 
     private final HistoryJudge judge;
-    private final HistoryFile file;
+    private final HistoryFile.Report report;
     private final Format format;
     private final History history;
     private final List<Unused> unused = new ArrayList<>();
     private final FieldTrials trials = new FieldTrials();
-    private final boolean hasIgnoredFields;
 
-    UnusedInput(HistoryJudge judge, HistoryFile file, Format format, History history, HistoryFile.Report report)
-            throws IOException {
+    UnusedInput(HistoryJudge judge, Format format, HistoryFile.Report report) throws IOException {
         this.judge = judge;
-        this.file = file;
+        this.report = report;
         this.format = format;
-        this.history = history;
-        hasIgnoredFields = report.hasIgnoredFields;
+        this.history = report.history();
         for (Event event : history.events()) {
             if (event.type().equals("ok") && !event.process().equals("nemesis")) {
                 String what = "the operations of named processes, such as the " + event.f() + " by \"" + event.process()
@@ -68,17 +65,17 @@ final class UnusedInput {
                 break;
             }
         }
-        if (report.firstLineOutOfOrder > 0) {
+        if (report.firstLineOutOfOrder() > 0) {
             String what = "the times, which contradict the order of the lines (first on line "
-                    + report.firstLineOutOfOrder + ")";
+                    + report.firstLineOutOfOrder() + ")";
             unused.add(new Unused(Kind.TIMES, "time", what, List.of("order=time")));
         }
-        for (String field : report.shadowed) {
+        for (String field : report.shadowed()) {
             String what = '"' + field + "\" where the field that is named in its place is null";
             unused.add(new Unused(Kind.SHADOWED, field, what, List.of(field + "=" + field)));
         }
-        if (hasIgnoredFields && history.size() <= MAX_OPERATIONS) {
-            for (List<String> rules : file.guessFields()) {
+        if (report.hasIgnoredFields() && history.size() <= MAX_OPERATIONS) {
+            for (List<String> rules : report.source().guessFields()) {
                 if (!rules.isEmpty() && !rules.equals(NAMED)) {
                     unused.add(guessed(rules));
                 }
@@ -110,7 +107,7 @@ final class UnusedInput {
             }
         }
         if (HistoryJudge.isHomeMade(format)) {
-            if (hasIgnoredFields && history.size() > MAX_OPERATIONS) {
+            if (report.hasIgnoredFields() && history.size() > MAX_OPERATIONS) {
                 notes.add(
                         "the history is too long to try whether its ignored fields would change the verdict; see --field");
             }
@@ -180,11 +177,9 @@ final class UnusedInput {
             // Less certainty cannot convict.
             boolean staysValid =
                     rules.get(0).startsWith("info=") && open.stream().noneMatch(JudgedMode::violated);
+            HistoryFile file = report.source().with(rules);
             List<JudgedMode> results = trials.run(
-                    rules,
-                    () -> staysValid
-                            ? open
-                            : FieldTrials.check(judge, file.with(rules), format, Duration.ofNanos(left)));
+                    rules, () -> staysValid ? open : FieldTrials.check(judge, file, format, Duration.ofNanos(left)));
             for (JudgedMode other : results) {
                 for (JudgedMode mode : List.copyOf(open)) {
                     if (mode.result().mode().equals(other.result().mode())
@@ -193,11 +188,8 @@ final class UnusedInput {
                         String verdict = other.violated()
                                 ? "invalid"
                                 : "valid, but if that guess is wrong, it hides a real violation";
-                        modes.set(
-                                modes.indexOf(mode),
-                                warned(
-                                        mode,
-                                        what + ". With " + FieldRule.option(rules) + " the history is " + verdict));
+                        String warning = what + ". With " + FieldRule.option(rules) + " the history is " + verdict;
+                        modes.set(modes.indexOf(mode), warned(mode, warning));
                         open.remove(mode);
                         unused.removeIf(each -> used.stream().anyMatch(each::hasSubjectOf));
                     }
