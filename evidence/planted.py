@@ -1,8 +1,9 @@
 """Measure 'minos search', with no scenario given; planted-bugs/README.md has the parts and their defaults.
-Exit code: 0 if nine in ten planted bugs were found, every written scenario showed its mistake and every correct store
-passed, otherwise 1; 3 if the measurement failed, and 64 for a wrong option."""
+Exit code: 0 if nine in ten planted bugs were found in time, every written scenario showed its mistake and every correct
+store passed, otherwise 1; 3 if the measurement failed, and 64 for a wrong option."""
 
 import argparse
+import functools
 import json
 import os
 import re
@@ -152,12 +153,13 @@ def fails(record: Record) -> bool:
 
 
 def exit_code(records: list[Record]) -> int:
-    missed = [not record["found"] for record in records if record["part"] == "PLANTED"]
+    missed = [trials.detection(record) is None for record in records if record["part"] == "PLANTED"]
     return int(any(map(fails, records)) or 10 * sum(missed) > len(missed))
 
 
 def text(record: Record) -> str:
     findings = [f"{each['description']}, after {each['seconds']:.0f} s" for each in record["found"]]
+    findings += ["after the limit"] if findings and trials.detection(record) is None else []
     findings += [f"not counted: {each['description']}" for each in record["unrelated"]]
     counts = "{part:9} {subject:30} {seed} {seconds:4.0f} s, {episodes[all]:3} episodes, {episodes[passed]:3} passed: "
     return counts.format_map(record) + ("; ".join(dict.fromkeys(findings)) or "nothing")
@@ -195,6 +197,7 @@ def parse(words: list[str]) -> argparse.Namespace:
 
 
 def main(java: list[str], options: argparse.Namespace) -> int:
+    @functools.cache  # Each query starts a JVM, and its answer never changes.
     def query(*words: object) -> Any:
         command = [*java, "dev.minos.bugs.search.TrialQueries", *map(str, words)]
         answer = subprocess.run(command, capture_output=True, process_group=0)

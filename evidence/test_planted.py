@@ -13,8 +13,9 @@ from subjects import Subject
 MISTAKE = Subject("snapshot-merged", store="raft")
 
 
-def record(part: str, passed: int, *found: str) -> trials.Record:
-    return {"part": part, "episodes": {"passed": passed}, "found": [{"description": each} for each in found]}
+def record(part: str, passed: int, *found: str, seconds: int = 60) -> trials.Record:
+    findings = [{"description": each, "seconds": seconds} for each in found]
+    return {"part": part, "limit": 60, "episodes": {"passed": passed}, "found": findings}
 
 
 class PlantedTest(unittest.TestCase):
@@ -46,6 +47,10 @@ class PlantedTest(unittest.TestCase):
         self.assertEqual(1, exit_code([*[hit] * 8, miss]))
         for bad in record("ALARMS", 5, "loss"), record("CONTROLS", 0), record("SCENARIOS", 5), record("REAL", 0):
             self.assertEqual(1, exit_code([bad]), bad)
+
+    def test_a_finding_after_the_limit_is_a_miss_but_still_a_false_alarm(self) -> None:
+        for part in "PLANTED", "ALARMS":
+            self.assertEqual(1, exit_code([record(part, 5, "loss", seconds=61)]), part)
 
     def test_a_search_without_a_verdict_does_not_clear_a_store(self) -> None:
         codes = [exit_code([record("ALARMS", 1) | {"exit": code}]) for code in (0, 2, 3, 143)]

@@ -45,6 +45,12 @@ def has_verdict(record: Record) -> bool:
     return record.get("exit", 0) in (0, 1)
 
 
+def detection(trial: Record) -> float | None:
+    """The seconds until the bug was found. An episode that ends after the limit is too late."""
+    times: list[float] = [finding["seconds"] for finding in trial["found"] if finding["seconds"] <= trial["limit"]]
+    return min(times, default=None)
+
+
 def journal(out: Path, kind: str) -> list[Record]:
     """Returns a search's entries of one kind so far. The last line of a journal is empty, or is being written."""
     return [entry[kind] for file in out.glob("search-*/journals/*.jsonl")

@@ -46,13 +46,13 @@ final class JepsenNemesis {
     /** Returns the test with this number, from 1. It has the search's clients of registers, which any store serves. */
     static Scenario test(long seed, long number) {
         Repertoire repertoire = Repertoire.complete(Catalogue::scenario).withFaults(List.of());
-        Generator generator = new Generator(repertoire, seed);
+        Generator generator = new Generator(repertoire, new SplittableRandom(seed).nextLong() + number);
         ClusterSettings cluster = new ClusterSettings(NODES, Map.of(), Set.of());
-        long tests = 0;
         for (long episode = 1; ; episode++) {
             Generator.Episode drawn = generator.episode(episode, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, 1);
-            if (drawn.workload().equals(repertoire.mainWorkload()) && ++tests >= number) {
+            if (drawn.workload().equals(repertoire.mainWorkload())) {
                 return ScenarioBuilder.of(drawn.scenario(), draft -> {
+                    draft.name = "test-" + number;
                     draft.plan = plan(drawn.scenario().seedOr(seed), TEST);
                     draft.timing = new Timing(Duration.ZERO, TEST, Duration.ofSeconds(1));
                 });

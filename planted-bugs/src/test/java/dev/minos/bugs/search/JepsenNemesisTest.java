@@ -1,11 +1,26 @@
 package dev.minos.bugs.search;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Scenario;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class JepsenNemesisTest {
+    @Test
+    void eachTestFollowsFromItsSeedAndNumberAlone() {
+        List<Scenario> tests = LongStream.of(1, 2, 3, Long.MAX_VALUE, 2)
+                .mapToObj(number -> JepsenNemesis.test(101, number))
+                .toList();
+        assertEquals(tests.get(1).plan(), tests.get(4).plan());
+        assertEquals(4, tests.stream().map(Scenario::plan).distinct().count());
+        assertTrue(
+                tests.stream().map(test -> test.workload().clients()).distinct().count() > 1);
+    }
+
     @Test
     void everySeedGivesAPlanWithAFaultOnEachTimeline() {
         for (long seed = 1; seed <= 200; seed++) {
