@@ -218,6 +218,19 @@ class CheckFieldsProperties {
         assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(output).find(), output);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            put,[x 1],1,2,;get,[x nil],3,4,[x 1];get,[y nil],3,4,[y nil]                      | 0
+            put,[x 1],1,2,;get,[x 1],3,4,[x nil]                                              | 1
+            put,"[1,[1,2]]",1,2,;put,"[2,[1,2]]",1,2,;get,[1 nil],3,4,[1 2];get,[2 nil],3,4,[1 2] | 0
+            put,"[1,[1,2]]",1,2,;get,[1 nil],3,4,[1 2]                                          | 0
+            """)
+    void theOutputsOfRowsMayRepeatTheirIndependentKeys(String rows, String exit) throws IOException {
+        String output =
+                check("f,value,start,end,output\n" + rows.replace(';', '\n') + "\n", List.of(), "--independent");
+        assertTrue(output.startsWith(exit), output);
+    }
+
     /** The exit code and the output. */
     private static String check(String text, List<String> rules, String... options) throws IOException {
         Path file = Files.writeString(Files.createTempFile("history", ""), text);

@@ -4,6 +4,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code [key value]} of Jepsen's independent workloads. Only a vector or list is one; a set has no order. */
@@ -17,6 +18,13 @@ record IndependentValue(@Nullable Object key, @Nullable Object value) {
             return new IndependentValue(list.get(0), list.subList(1, 3));
         }
         return null;
+    }
+
+    /** Returns null unless the other value is a pair with this key. */
+    @Nullable
+    IndependentValue repeatedIn(@Nullable Object other) {
+        IndependentValue pair = of(Operation.READ, other);
+        return pair != null && Objects.equals(pair.key, key) ? pair : null;
     }
 
     /** An invocation must name its key. */

@@ -55,6 +55,7 @@ public final class RowHistory {
     private final boolean hasAppends;
 
     private final boolean hasBrackets;
+    private final boolean outputsRepeatKeys;
     private final int[] laneOfRow;
     private final Deque<Integer> freeLanes = new ArrayDeque<>();
     private int lanes;
@@ -74,6 +75,17 @@ public final class RowHistory {
         laneOfRow = new int[rows.size()];
         updatesReturnNothing =
                 rows.stream().allMatch(row -> row.text(Column.RESULT) == null || QUERIES.contains(f(row)));
+        outputsRepeatKeys = rows.stream().allMatch(this::mayRepeatKey);
+    }
+
+    /** One bare list may begin with its key by chance, so all outputs must, and no value that is written may. */
+    private boolean mayRepeatKey(Row row) {
+        IndependentValue own = isKeyInValue(row) ? IndependentValue.of(f(row), cell(row, Column.VALUE)) : null;
+        if (own == null || !QUERIES.contains(f(row))) {
+            return own != null && (f(row).equals(Operation.CAS) || own.repeatedIn(own.value()) == null);
+        }
+        Object output = cell(row, Column.RESULT);
+        return output == null || outcome(row) != Outcome.OK || own.repeatedIn(output) != null;
     }
 
     private static boolean addsBracket(Row row) {
@@ -167,6 +179,10 @@ public final class RowHistory {
                 Object result = updatesReturnNothing && !QUERIES.contains(f) ? null : cell(row, Column.RESULT);
                 // The value of a cas is its argument, and false as its result would mean that it was refused.
                 result = result != null || f.equals(Operation.CAS) ? result : value(row, f);
+                IndependentValue pair = outputsRepeatKeys && cell(row, Column.RESULT) != null && QUERIES.contains(f)
+                        ? independent(row, f).repeatedIn(result)
+                        : null;
+                result = pair == null ? result : pair.value();
                 to.columns.hasIgnoredFields |= result instanceof Map || ("".equals(result) && QUERIES.contains(f));
                 to.ok(lane, result);
             }
