@@ -77,8 +77,6 @@
     <it.forks>1</it.forks>
     <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <!-- Bytecode verification is a tenth of a test JVM's start. Nodes and commands that tests start keep it, as do long runs. -->
-    <test.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verifier>
     <!-- No full collections and short young ones: on a busy machine, a pause of a second deposes an embedded leader. -->
     <test.memory>-XX:+UseSerialGC -Xms1g -Xmx2g -Xmn96m -XX:MetaspaceSize=256m</test.memory>
     <!-- Newer JVMs would warn without these options, and older ones ignore them. -->
@@ -279,7 +277,7 @@
             <trimStackTrace>true</trimStackTrace>
             <forkCount>${test.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>${test.access} ${test.memory} ${test.jit} ${test.verifier}</argLine>
+            <argLine>${test.access} ${test.memory} ${test.jit}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -287,7 +285,7 @@
           <configuration>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>${test.access} ${test.memory} ${test.jit} ${test.verifier}</argLine>
+            <argLine>${test.access} ${test.memory} ${test.jit}</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -354,7 +352,7 @@
     <profile>
       <id>long</id>
       <activation><property><name>minos.long</name><value>true</value></property></activation>
-      <properties><excludedGroups/><test.verifier/></properties>
+      <properties><excludedGroups/></properties>
     </profile>
     <!-- `mvn -N -Pknossos` copies Knossos to where ./minos finds it. Without -N, the modules would inherit these dependencies. -->
     <profile>

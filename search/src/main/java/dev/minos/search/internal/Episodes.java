@@ -163,6 +163,9 @@ final class Episodes {
             preferred = preferred.or(one -> one.suitsOneNode() && !profile.knowsFailover());
         } else if (!hasRandomFaults && !trial.isDue(context) && !regressions.isDue(context)) {
             preferred = SingleFaults.class::isInstance;
+        } else if (context.isSingleNode() && use.episodes == 1) {
+            // The first episode has shown the node's steps, and no replica repairs what a crash there damages.
+            preferred = preferred.or(CrashPoints.class::isInstance);
         }
         Strategy author = picker.next(context, use.timeout, preferred);
         if (author instanceof Regressions) {

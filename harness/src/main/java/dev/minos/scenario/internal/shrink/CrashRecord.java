@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.shrink;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
@@ -15,27 +16,40 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The steps by which the nodes of a run changed their files, and what its faults did there.
  *
  * @param faults those that took effect
+ * @param triggers those that were armed, whether or not their event came
  */
-public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
+public record CrashRecord(List<Seen> seen, List<FaultWindow> faults, List<String> triggers) {
 
     private static final long AFTERMATH_NANOS = 700_000_000;
 
+    /** @param count zero if it came only before the run */
+    public record Seen(FileStep step, long count, List<Occurrence> occurrences) {
+        /** Returns the cause of its first occurrence. */
+        public @Nullable FaultWindow cause() {
+            return occurrences.get(0).cause();
+        }
+    }
+
     /**
-     * @param count zero if it came only before the run
-     * @param cause the last fault that began before the step first came, unless it had long ended
+     * @param cause the last fault that began before the step came, unless it had long ended
+     * @param delayMillis the time since that fault began, or since it let a node start again
      */
-    public record Seen(FileStep step, long count, @Nullable FaultWindow cause) {}
+    public record Occurrence(@Nullable FaultWindow cause, long delayMillis) {}
 
     /** Absent files read as empty. */
     public static CrashRecord read(Path run) throws IOException {
-        List<FaultWindow> faults = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE).stream()
-                .filter(FaultWindow::tookEffect)
+        List<FaultWindow> all = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE);
+        // An operation whose node crashes is never confirmed, but has taken steps until then.
+        List<FaultWindow> begun = all.stream()
+                .filter(fault -> fault.tookEffect() || !fault.nodes().isEmpty())
                 .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
                 .toList();
         // A fault counts as healed once the process runs, which is before it has recovered.
@@ -44,17 +58,35 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults) {
                 .toList();
         List<Seen> seen = new ArrayList<>();
         RunFiles.object(run.resolve(RunEvents.STEPS)).forEachEntry((step, facts) -> {
-            long first = facts.path("first").asLong();
-            boolean isRecovering = restarts.stream()
-                    .anyMatch(event -> event.fromNanos() < first && first - AFTERMATH_NANOS < event.toNanos());
-            FaultWindow cause = faults.stream()
-                    .filter(fault -> fault.fromNanos() < first)
-                    .filter(fault -> isRecovering || first - AFTERMATH_NANOS < fault.toNanos())
-                    .reduce((earlier, later) -> later)
-                    .orElse(null);
-            seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), cause));
+            List<Occurrence> occurrences = new ArrayList<>();
+            for (JsonNode time : facts.path("times").isEmpty() ? List.of(facts.path("first")) : facts.path("times")) {
+                occurrences.add(occurrence(time.asLong(), begun, restarts));
+            }
+            seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), occurrences));
         });
-        return new CrashRecord(seen, faults);
+        List<String> triggers = all.stream()
+                .flatMap(fault -> Stream.ofNullable(fault.trigger()))
+                .toList();
+        return new CrashRecord(
+                seen, begun.stream().filter(FaultWindow::tookEffect).toList(), triggers);
+    }
+
+    private static Occurrence occurrence(long nanos, List<FaultWindow> faults, List<RunEvents.Event> restarts) {
+        OptionalLong restart = restarts.stream()
+                .filter(event -> event.fromNanos() < nanos && nanos - AFTERMATH_NANOS < event.toNanos())
+                .mapToLong(RunEvents.Event::fromNanos)
+                .max();
+        return faults.stream()
+                .filter(fault -> fault.fromNanos() < nanos)
+                .filter(fault -> restart.isPresent() || nanos - AFTERMATH_NANOS < fault.toNanos())
+                .reduce((earlier, later) -> later)
+                .map(fault ->
+                        new Occurrence(fault, (nanos - Math.max(fault.fromNanos(), restart.orElse(0))) / 1_000_000))
+                .orElse(new Occurrence(null, 0));
+    }
+
+    public boolean hasAwaited(FileStep step) {
+        return triggers.stream().anyMatch(trigger -> trigger.startsWith("file " + step.text() + " within "));
     }
 
     /** Without those that came only before the run, where no fault can strike. */

@@ -52,8 +52,10 @@ final class EventDetectionTest {
             FileStep step = new FileStep("write", file, FileStep.START);
             counts.add(step, 5);
             counts.add(step, 9);
+            counts.add(step, 200_000_000);
             assertEquals(
-                    "{\"count\":2,\"first\":5}", counts.json().path(step.text()).toString());
+                    "{\"count\":3,\"first\":5,\"times\":[5,200000000]}",
+                    counts.json().path(step.text()).toString());
         }
         assertEquals(DiskSteps.MOST_STEPS + 1, counts.json().size());
     }

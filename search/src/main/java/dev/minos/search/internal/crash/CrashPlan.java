@@ -17,6 +17,7 @@ import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.search.internal.crash.StepCauses.Guess;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -114,16 +115,43 @@ final class CrashPlan {
         }
     }
 
+    /** Returns whether this fault may strike the recovery that ends the plan. Only a kill keeps all that a kill has left. */
+    boolean mayInterrupt(Crash crash) {
+        return crash == Crash.KILL || (crash != Crash.ERROR && lastFault() instanceof PowerFault);
+    }
+
+    /** Strikes a step of the recovery that ends the plan, which costs only a part of a restart. */
+    void interrupt(FileStep step, Crash crash) {
+        Fault fault = crash.of(lastFault().targets().get(0), context.choices().between(1, 1_000_000), isStrict);
+        steps.add(When.with(0)
+                .on(
+                        Trigger.Event.FILE,
+                        step.text(),
+                        0,
+                        limit(map.guess(step)) + context.profile().restart())
+                .inject(fault, 1));
+    }
+
+    private Fault lastFault() {
+        return steps.get(steps.size() - 1).fault();
+    }
+
+    private static long limit(Guess guess) {
+        return Millis.FILE_STEP_WAIT / 2 + 2 * guess.latest().delayMillis();
+    }
+
     /** Adds what has brought the step about before, and returns the moment of the step. */
     private When reach(FileStep step, boolean mayNest) {
-        FaultWindow before = map.cause(step);
-        Cause cause = Cause.of(before);
+        Guess guess = map.guess(step);
+        FaultWindow before = guess.latest().cause();
+        Cause cause = guess.cause();
         When when = written();
         // A step may never come, so the wait allows only for one recovery, if one precedes it.
         long recovery = steps.isEmpty() && cause == Cause.LOAD
                 ? 0
                 : serving() + context.profile().restart();
         long limit = Math.min(patience(), Millis.FILE_STEP_WAIT + recovery);
+        limit = cause == Cause.LOAD || cause == Cause.ABSENCE ? limit : Math.max(limit, limit(guess));
         if (before != null && cause == Cause.OPERATION && rehearsed.add(again(before))) {
             // Its second run meets the files of the first, also when a fresh cluster replays the episode.
             steps.add(when.inject(again(before), 1));

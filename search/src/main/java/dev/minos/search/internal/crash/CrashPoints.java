@@ -16,6 +16,7 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.search.internal.crash.StepCauses.Guess;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,15 +27,17 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Learns the steps by which a store changes its files, and strikes each with each fault (after PACE, OSDI 2016). Every kind
- * of step gets one fault before any gets a second, and rare steps come first.
+ * of step gets one fault before any gets a second, and the rare steps with a likely cause come first.
  */
 public final class CrashPoints implements Strategy {
     private static final int VISITS = 6;
+    private static final int VISITS_OF_A_RECOVERY = 2;
 
     /** Each visit costs a restart or two, and an episode should end before later writes hide what the first one did. */
     private static final long RESTARTING_MILLIS = 4_000;
@@ -46,7 +49,7 @@ public final class CrashPoints implements Strategy {
     private final Map<Visit, Integer> tried = new HashMap<>();
     private final Map<FileStep, Integer> visited = new HashMap<>();
     private final Map<String, Integer> acted = new HashMap<>();
-    private final IdentityHashMap<Draft, List<Visit>> running = new IdentityHashMap<>();
+    private final IdentityHashMap<Draft, List<Attempt>> running = new IdentityHashMap<>();
 
     /** The faults that earlier searches have struck with, by the text of the step. */
     private final Map<String, List<String>> earlier = new HashMap<>();
@@ -85,6 +88,8 @@ public final class CrashPoints implements Strategy {
         }
     }
 
+    private record Attempt(Visit visit, Guess guess) {}
+
     public CrashPoints(Rules rules) {
         this.rules = rules;
     }
@@ -107,13 +112,21 @@ public final class CrashPoints implements Strategy {
                 && context.repertoire().events().contains(Trigger.Event.FILE)
                 && !CrashPlan.crashes(context, rules.promises()).isEmpty();
         double usual = context.elects() ? Share.CRASH_POINTS_BESIDE_CHAINS : Share.CRASH_POINTS;
-        double novelty = !hasVisitedCluster && !context.isSingleNode() ? 2 : hasMore(context) ? 1 : Decay.HALF;
+        boolean isNew = (!hasVisitedCluster && !context.isSingleNode()) || (!context.elects() && hasNewSteps(context));
+        double novelty = isNew ? 2 : hasMore(context) ? 1 : Decay.HALF;
         return canRun ? usual * novelty * context.profile().crashYield() : 0;
     }
 
     @Override
     public boolean suitsOneNode() {
         return true;
+    }
+
+    private boolean hasNewSteps(DrawContext context) {
+        StepMap map = map(new Setup(context.cluster()));
+        return map.reachable()
+                .anyMatch(step ->
+                        visited.getOrDefault(step, 0) == 0 && map.guess(step).doubt() == 0);
     }
 
     boolean hasMore(DrawContext context) {
@@ -148,25 +161,16 @@ public final class CrashPoints implements Strategy {
         if (showsOperations || visits(context).findAny().isEmpty()) {
             return plan.survey(showsOperations);
         }
-        Map<String, Integer> attempts = new HashMap<>();
-        map.all()
-                .forEach(step ->
-                        attempts.merge(map.kind(step), visited.getOrDefault(step, 0) + map.misses(step), Integer::sum));
-        Comparator<Visit> order = Comparator.comparingInt(
-                        (Visit visit) -> triesEver(visit) + (map.isDispensable(visit.step()) ? 2 : 0))
-                .thenComparingInt(visit -> attempts.getOrDefault(map.kind(visit.step()), 0))
-                .thenComparingInt(visit -> visited.getOrDefault(visit.step(), 0) + map.misses(visit.step()))
-                .thenComparing(visit -> map.isDoubtful(visit.step()))
-                .thenComparingInt(visit -> acted.getOrDefault(StepMap.action(visit.step()), 0))
-                // Until a new file is renamed or an old one goes, a crash seldom matters.
-                .thenComparing(visit -> !visit.step().text().matches(".*\\b(rename|truncate|delete) .*"));
         // The load that rare steps need would soon repair what a busy one loses, so every third episode has none.
-        boolean isAllBusy = !plan.hasReplicas() && !setup.snapshotsOften() && number % 3 == 2;
-        long each = Math.max(1, context.profile().restart() * (plan.hasReplicas() ? 3 : 2) / 2);
+        boolean isAllBusy = !plan.hasReplicas()
+                && !setup.snapshotsOften()
+                && number % 3 == (rules.operations().isEmpty() ? 2 : 0);
+        long each = 1 + context.profile().restart() + context.serving();
         long affordable = Math.max(RESTARTING_MILLIS, context.profile().faultTime()) / each;
         long least = plan.hasReplicas() && !rules.isAlone() ? 1 : 2;
-        long count = Math.max(least, Math.min(plan.hasReplicas() ? VISITS / 2 : VISITS, affordable));
-        List<Visit> visits = new ArrayList<>();
+        long count =
+                Math.max(least, Math.min(plan.hasReplicas() && context.elects() ? VISITS / 2 : VISITS, affordable));
+        List<Attempt> visits = new ArrayList<>();
         for (long left = count; left > 0; left = plan.mayWaitLong() ? Math.min(1, left - 1) : left - 1) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
             boolean isBusy = count == 1
@@ -174,12 +178,18 @@ public final class CrashPoints implements Strategy {
                     : isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
             Visit visit = visits(context)
                     .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy)
-                            .thenComparing(order))
+                            .thenComparing(order(map)))
                     .orElseThrow();
             count(visit, 1);
-            attempts.merge(map.kind(visit.step()), 1, Integer::sum);
-            visits.add(visit);
+            visits.add(new Attempt(visit, map.guess(visit.step())));
             plan.visit(visit.step(), visit.crash(), left == 1);
+            // The end of a cluster's plan needs the node of the last visit, which a step that does not come would lose.
+            if (left > 1 || count == 1 || !plan.hasReplicas()) {
+                for (Attempt next : ofRecovery(context, plan)) {
+                    visits.add(next);
+                    plan.interrupt(next.visit().step(), next.visit().crash());
+                }
+            }
         }
         hasVisitedCluster |= !context.isSingleNode();
         Draft draft = plan.finish();
@@ -187,9 +197,49 @@ public final class CrashPoints implements Strategy {
         return draft;
     }
 
+    /** Chooses untried visits of the steps that a recovery is likely to take, in the order in which it takes them. */
+    private List<Attempt> ofRecovery(DrawContext context, CrashPlan plan) {
+        StepMap map = map(new Setup(context.cluster()));
+        List<Attempt> chosen = new ArrayList<>();
+        for (int turn = 0; turn < VISITS_OF_A_RECOVERY; turn++) {
+            visits(context)
+                    .filter(visit -> triesEver(visit) == 0 && plan.mayInterrupt(visit.crash()))
+                    .map(visit -> new Attempt(visit, map.guess(visit.step())))
+                    .filter(one ->
+                            one.guess().cause() == Cause.RESTART && one.guess().doubt() == 0)
+                    .filter(one -> chosen.stream()
+                            .map(Attempt::visit)
+                            .allMatch(other -> other.crash() == one.visit().crash()))
+                    .min(Comparator.comparing(Attempt::visit, order(map)))
+                    .ifPresent(one -> {
+                        count(one.visit(), 1);
+                        chosen.add(one);
+                    });
+        }
+        chosen.sort(Comparator.comparingLong(one -> one.guess().latest().delayMillis()));
+        return chosen;
+    }
+
+    private Comparator<Visit> order(StepMap map) {
+        Map<String, Integer> ofKind = new HashMap<>();
+        ToIntFunction<FileStep> attempts = step -> visited.getOrDefault(step, 0) + map.causes.misses(step);
+        map.all().forEach(step -> ofKind.merge(map.kind(step), attempts.applyAsInt(step), Integer::sum));
+        Comparator<FileStep> steps = Comparator.comparingInt((FileStep step) ->
+                        ofKind.getOrDefault(map.kind(step), 0) + map.guess(step).doubt())
+                .thenComparingInt(attempts)
+                // The steps of a recovery are also struck after other visits.
+                .thenComparing(step -> map.guess(step).cause().compareTo(Cause.OPERATION) > 0)
+                .thenComparingInt(step -> acted.getOrDefault(StepMap.action(step), 0))
+                .thenComparing(step -> !map.guess(step).hasRecurred())
+                // Until a new file is renamed or an old one goes, a crash seldom matters.
+                .thenComparing(step -> !step.text().matches(".*\\b(rename|truncate|delete) .*"));
+        return Comparator.comparingInt((Visit visit) -> triesEver(visit) + (map.isDispensable(visit.step()) ? 2 : 0))
+                .thenComparing(Visit::step, steps);
+    }
+
     @Override
     public void dropped(Draft own) {
-        running.getOrDefault(own, List.of()).forEach(visit -> count(visit, -1));
+        running.getOrDefault(own, List.of()).forEach(attempt -> count(attempt.visit(), -1));
         running.remove(own);
     }
 
@@ -231,21 +281,22 @@ public final class CrashPoints implements Strategy {
             return;
         }
         Setup setup = new Setup(any.scenario());
-        map(setup).learn(run, any.scenario().nodes(), any.took());
+        map(setup).learn(run, any.took());
         if (!run.faults().isEmpty()) {
             working.add(setup);
         }
         List<String> strikes = new ArrayList<>(run.struck());
         strikes.replaceAll(strike -> strike.replace(" strict at ", " at "));
-        for (Visit visit : running.getOrDefault(any.draft(), List.of())) {
-            if (strikes.remove(visit.verb() + " at " + visit.step().text())) {
-                map(setup).struck(visit.step());
-            } else {
-                count(visit, -1);
-                // After a failure, it may only have lacked its turn.
-                if (run.struck().isEmpty() || (any.hasPassed() && !map(setup).isBusy(visit.step()))) {
-                    map(setup).missed(visit.step());
-                }
+        for (Attempt attempt : running.getOrDefault(any.draft(), List.of())) {
+            Visit visit = attempt.visit();
+            boolean hasCome =
+                    strikes.remove(visit.verb() + " at " + visit.step().text());
+            count(visit, hasCome ? 0 : -1);
+            // After a failure, the store may have been unable to take any step.
+            if (hasCome
+                    || (run.hasAwaited(visit.step())
+                            && (any.hasPassed() || run.struck().isEmpty()))) {
+                map(setup).causes.awaited(visit.step(), attempt.guess(), hasCome);
             }
         }
         hasStruck = !run.struck().isEmpty();

@@ -25,6 +25,7 @@ import dev.minos.system.internal.spi.Promises.Hazard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,7 +35,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +48,7 @@ final class CrashPointsTest {
     private static final ClusterSettings DISKS = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
     private static final String APPEND = "write log following fsync log";
     private static final String RENAME = "rename a following create b";
+    private static final String BULK = "write b following write b";
     private static final String REPAIR = "truncate log following start";
 
     private final Generator generator = generator(Promises.DEFAULT);
@@ -65,6 +69,8 @@ final class CrashPointsTest {
                         promises),
                 1);
     }
+
+    private int skipped;
 
     @TempDir
     Path run;
@@ -88,6 +94,13 @@ final class CrashPointsTest {
     private Scenario ran(CrashPoints points, boolean passes) throws IOException {
         Generator.Episode drawn = generator.draw(0, DISKS, SPEED, points::draw);
         Scenario scenario = drawn.scenario();
+        for (String step : awaited(scenario)) {
+            Files.writeString(
+                    run.resolve("faults.jsonl"),
+                    "{\"id\": %d, \"phase\": \"skipped\", \"fault\": \"kill it\", \"trigger\": {\"on\": \"file %s within 1s\"}}%n"
+                            .formatted(--skipped, step),
+                    StandardOpenOption.APPEND);
+        }
         Strategy.Outcome outcome =
                 new Strategy.Outcome(drawn.draft(), scenario, run, RunEvents.read(run), QUICK, passes);
         points.learn(outcome);
@@ -129,6 +142,74 @@ final class CrashPointsTest {
         }
 
         assertTrue(early.containsAll(distinct), early::toString);
+    }
+
+    /** Records faults that begin at 10, 20, ... seconds and last eight, and steps with the seconds at which they came. */
+    private void record(List<String> faults, Map<String, List<Integer>> steps) throws IOException {
+        StringBuilder log = new StringBuilder();
+        String line = "{\"time\": %d000000000, \"id\": %d, \"phase\": \"%s\", \"fault\": \"%s\"}%n";
+        for (int id = 1; id <= faults.size(); id++) {
+            log.append(line.formatted(10 * id, id, "installed", faults.get(id - 1)));
+            log.append(line.formatted(10 * id + 8, id, "healed", faults.get(id - 1)));
+        }
+        Files.writeString(run.resolve("faults.jsonl"), log);
+        Map<String, List<Integer>> all = new TreeMap<>(steps);
+        all.put(APPEND, IntStream.range(0, 100).boxed().toList());
+        List<String> entries = new ArrayList<>();
+        all.forEach((step, seconds) -> {
+            List<Long> times =
+                    seconds.stream().map(second -> second * 1_000_000_000L).toList();
+            int count = times.size() * (step.equals(BULK) ? 9_000 : step.equals(APPEND) ? 30 : 3);
+            entries.add("\"%s\": {\"count\": %d, \"first\": %d, \"times\": %s}"
+                    .formatted(step, count, times.get(0), times));
+        });
+        Files.writeString(run.resolve(RunEvents.STEPS), "{" + String.join(",", entries) + "}");
+    }
+
+    private Scenario afterTheSurvey() throws IOException {
+        CrashPoints points = points(Promises.DEFAULT);
+        ran(points, true);
+        return generator.draw(1, DISKS, SPEED, points::draw).scenario();
+    }
+
+    @Test
+    void aStepIsAwaitedAfterWhatBringsItMostOftenAndForAsLongAsThatTakes() throws IOException {
+        String once = "delete old following create b";
+        record(
+                List.of("admin vacuum n1", "admin compact n1", "admin vacuum n1", "admin compact n1"),
+                Map.of(once, List.of(11), RENAME, List.of(11, 26, 46)));
+
+        Scenario scenario = afterTheSurvey();
+
+        assertEquals("admin compact n1", scenario.faults().get(0).line());
+        assertEquals(RENAME, awaited(scenario).get(0));
+        assertTrue(scenario.triggers().get(0).limit().toSeconds() > 6, scenario.triggers()::toString);
+    }
+
+    @Test
+    void theRecoveryFromOneCrashIsStruckInTheOrderOfItsSteps() throws IOException {
+        String late = "create lock following start";
+        record(
+                List.of("kill n1", "kill n1", "admin compact n1"),
+                Map.of(REPAIR, List.of(11, 21), late, List.of(12, 22), RENAME, List.of(31)));
+
+        Scenario scenario = afterTheSurvey();
+
+        assertEquals(List.of(RENAME, REPAIR, late), awaited(scenario).subList(0, 3));
+        // A power failure would drop what the kill has left behind, before the store has read it.
+        for (String line : scenario.plan().lines().subList(3, 5)) {
+            assertTrue(line.matches("with .*: kill \\w+"), line);
+        }
+    }
+
+    @Test
+    void manyWritesAtOnceDoNotMakeAStepBusy() throws IOException {
+        record(List.of("admin compact n1"), Map.of(BULK, List.of(11)));
+
+        Scenario scenario = afterTheSurvey();
+
+        assertEquals("admin compact n1", scenario.faults().get(0).line());
+        assertEquals(List.of(BULK, BULK, APPEND), awaited(scenario));
     }
 
     @Test
@@ -181,6 +262,13 @@ final class CrashPointsTest {
 
     @Test
     void rareStepsComeFirstEachAfterWhatBroughtItAbout() throws IOException {
+        // The repair has not followed these plain crashes, so it needs the torn write.
+        for (int id = 3; id < 6; id++) {
+            Files.writeString(
+                    run.resolve("faults.jsonl"),
+                    "{\"time\": 30, \"id\": %d, \"phase\": \"installed\", \"fault\": \"kill n1\"}%n".formatted(id),
+                    StandardOpenOption.APPEND);
+        }
         List<Scenario> all = untried(Promises.DEFAULT);
 
         assertEquals(4, all.size(), "ten visits, of which four are at the busy step");

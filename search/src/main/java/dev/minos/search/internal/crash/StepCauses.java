@@ -1,0 +1,152 @@
+package dev.minos.search.internal.crash;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.shrink.CrashRecord.Occurrence;
+import dev.minos.scenario.internal.shrink.CrashRecord.Seen;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates what brings each step about. One run shows only what a step followed, so the chance of a cause is the part
+ * of its occasions, in all runs, on which the step came.
+ */
+final class StepCauses {
+    /** A step that the load brings this often is likely to come while it is awaited under a heavier load. */
+    private static final double LIKELY_INTERVAL_MILLIS = 20_000;
+
+    private static final int MOST_GUESSES = 3;
+    private static final Activity LOAD = new Activity(Cause.LOAD, "");
+    private static final Activity RESTART = new Activity(Cause.RESTART, "");
+
+    static final Guess OF_LOAD = new Guess(LOAD, new Occurrence(null, 0), 1);
+
+    private final Map<FileStep, Known> steps = new HashMap<>();
+
+    /** These occasions were not cut short by a crash point, so a step that they lack counts against them. */
+    private final Map<Activity, Integer> completed = new HashMap<>();
+
+    private long millis;
+
+    /** @param detail the name of an operation, or the fault and the step of a crash point */
+    record Activity(Cause cause, String detail) {}
+
+    /** @param latest the occurrence whose fault is to be repeated */
+    record Guess(Activity activity, Occurrence latest, double chance) {
+        Cause cause() {
+            return activity.cause();
+        }
+
+        /** A single occurrence gives at most an even chance. */
+        boolean hasRecurred() {
+            return chance > 0.5;
+        }
+
+        /** The doubt is 0 for an even chance or more, 1 down to a quarter, and 2 below that. */
+        int doubt() {
+            return chance >= 0.5 ? 0 : chance >= 0.25 ? 1 : 2;
+        }
+    }
+
+    private record Tally(Occurrence latest, int came, int cutShort) {
+        Tally and(Tally later) {
+            return new Tally(later.latest, came + later.came, cutShort + later.cutShort);
+        }
+    }
+
+    private static final class Known {
+        final Map<Activity, Tally> tallies = new LinkedHashMap<>(Map.of(LOAD, new Tally(OF_LOAD.latest(), 0, 0)));
+        final Set<Activity> refuted = new HashSet<>();
+        boolean hasCome;
+    }
+
+    void learn(CrashRecord run, Duration took) {
+        millis += took.toMillis();
+        Set<FaultWindow> whole = new HashSet<>(run.faults());
+        run.faults().stream()
+                .filter(fault -> fault.evidence().containsKey(FileStep.EVIDENCE))
+                .forEach(strike -> whole.removeIf(fault -> !fault.equals(strike) && fault.covers(strike.fromNanos())));
+        whole.forEach(fault -> activities(fault).forEach(activity -> completed.merge(activity, 1, Integer::sum)));
+        for (Seen seen : run.seen()) {
+            Set<FaultWindow> counted = new HashSet<>();
+            for (Occurrence one : seen.occurrences()) {
+                FaultWindow fault = one.cause();
+                if (seen.count() > 0 && (fault == null || counted.add(fault))) {
+                    Tally tally = new Tally(one, 1, whole.contains(fault) ? 0 : 1);
+                    activities(fault)
+                            .forEach(activity -> of(seen.step()).tallies.merge(activity, tally, Tally::and));
+                }
+            }
+        }
+    }
+
+    private static List<Activity> activities(@Nullable FaultWindow fault) {
+        if (fault == null) {
+            return List.of(LOAD);
+        }
+        Cause cause = Cause.of(fault);
+        String verb = FaultKind.verbOf(fault.fault());
+        return switch (cause) {
+            case OPERATION ->
+                List.of(new Activity(
+                        cause, Fault.parse(fault.fault()) instanceof AdminFault admin ? admin.operation() : verb));
+            case CRASH_POINT ->
+                List.of(
+                        RESTART,
+                        new Activity(cause, verb + " " + fault.evidence().get(FileStep.EVIDENCE)));
+            default -> List.of(new Activity(cause, ""));
+        };
+    }
+
+    /** Returns the easiest of the likeliest causes; none once the step has been awaited in vain too often. */
+    Optional<Guess> best(FileStep step) {
+        Known known = of(step);
+        return known.tallies.entrySet().stream()
+                .filter(one -> known.refuted.size() < MOST_GUESSES && !known.refuted.contains(one.getKey()))
+                .map(one -> new Guess(one.getKey(), one.getValue().latest(), chance(one.getKey(), one.getValue())))
+                .min(Comparator.comparing((Guess guess) -> guess.chance() == 0)
+                        .thenComparingInt(Guess::doubt)
+                        .thenComparing(Guess::cause)
+                        .thenComparingDouble(guess -> -guess.chance()));
+    }
+
+    /** One occurrence may be an accident, above all under load or after one of many crash points. */
+    private double chance(Activity activity, Tally tally) {
+        double came = tally.came();
+        int occasions = completed.getOrDefault(activity, 0) + tally.cutShort();
+        return switch (activity.cause()) {
+            case LOAD -> came / (came + 2) * Math.min(1, came * LIKELY_INTERVAL_MILLIS / (millis + 1));
+            case CRASH_POINT -> came / (occasions + 2);
+            default -> came / (occasions + 1);
+        };
+    }
+
+    /** A step that has come when it was awaited gets another try after its next miss. */
+    void awaited(FileStep step, Guess guess, boolean hasCome) {
+        Known known = of(step);
+        if (!hasCome && !known.hasCome) {
+            known.refuted.add(guess.activity());
+        }
+        known.hasCome = hasCome;
+    }
+
+    int misses(FileStep step) {
+        return of(step).refuted.size();
+    }
+
+    private Known of(FileStep step) {
+        return steps.computeIfAbsent(step, unused -> new Known());
+    }
+}
