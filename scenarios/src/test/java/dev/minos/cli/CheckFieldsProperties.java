@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -221,6 +222,10 @@ class CheckFieldsProperties {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             put,[x 1],1,2,;get,[x nil],3,4,[x 1];get,[y nil],3,4,[y nil]                      | 0
+            put,[x 1],1,2,;get,[x nil],3,4,[x 1];get,[x nil],5,6,1                            | 0
+            put,[x 1],1,2,;cas,[x 2 3],3,4,[x false];get,[x nil],5,6,[x 1]                    | 0
+            put,[1 0],1,2,;cas,"[1,0,[1,2]]",3,4,;get,[1 nil],5,6,[1 2]                       | 0
+            put,[x 1],1,2,;get,[x nil],3,4,[y 1]                                              | 1
             put,[x 1],1,2,;get,[x 1],3,4,[x nil]                                              | 1
             put,"[1,[1,2]]",1,2,;put,"[2,[1,2]]",1,2,;get,[1 nil],3,4,[1 2];get,[2 nil],3,4,[1 2] | 0
             put,"[1,[1,2]]",1,2,;get,[1 nil],3,4,[1 2]                                          | 0
@@ -229,6 +234,17 @@ class CheckFieldsProperties {
         String output =
                 check("f,value,start,end,output\n" + rows.replace(';', '\n') + "\n", List.of(), "--independent");
         assertTrue(output.startsWith(exit), output);
+    }
+
+    @Test
+    void aRowOfTheNemesisNeedsNoIndependentKey() throws IOException {
+        String output = check("""
+                process,f,value,start,end,output
+                1,put,[x 1],1,2,
+                nemesis,start,,2,3,
+                1,get,[x nil],3,4,[x 1]
+                """, List.of(), "--independent");
+        assertTrue(output.startsWith("0"), output);
     }
 
     /** The exit code and the output. */

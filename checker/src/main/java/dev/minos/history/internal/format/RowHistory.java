@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,9 @@ public final class RowHistory {
     private final boolean hasAppends;
 
     private final boolean hasBrackets;
+    /** Whether an output {@code [key x]} means x. It need not if such a list was written, or if collections are read bare. */
     private final boolean outputsRepeatKeys;
+
     private final int[] laneOfRow;
     private final Deque<Integer> freeLanes = new ArrayDeque<>();
     private int lanes;
@@ -75,17 +78,35 @@ public final class RowHistory {
         laneOfRow = new int[rows.size()];
         updatesReturnNothing =
                 rows.stream().allMatch(row -> row.text(Column.RESULT) == null || QUERIES.contains(f(row)));
-        outputsRepeatKeys = rows.stream().allMatch(this::mayRepeatKey);
+        boolean hasOnlyRegisters =
+                keys == ReadOptions.Keys.INDEPENDENT && ofClients().allMatch(row -> ON_ONE_KEY.contains(f(row)));
+        outputsRepeatKeys = ofClients().allMatch(row -> isKeyInValue(row) && !writesItsKey(row))
+                && (hasOnlyRegisters || ofClients().noneMatch(this::hasBareOutput));
     }
 
-    /** One bare list may begin with its key by chance, so all outputs must, and no value that is written may. */
-    private boolean mayRepeatKey(Row row) {
-        IndependentValue own = isKeyInValue(row) ? IndependentValue.of(f(row), cell(row, Column.VALUE)) : null;
-        if (own == null || !QUERIES.contains(f(row))) {
-            return own != null && (f(row).equals(Operation.CAS) || own.repeatedIn(own.value()) == null);
+    private Stream<Row> ofClients() {
+        return rows.stream().filter(row -> !row.word(Column.PROCESS).equals("nemesis"));
+    }
+
+    private boolean writesItsKey(Row row) {
+        String f = f(row);
+        if (QUERIES.contains(f) || IndependentValue.of(f, cell(row, Column.VALUE)) == null) {
+            return false;
         }
-        Object output = cell(row, Column.RESULT);
-        return output == null || outcome(row) != Outcome.OK || own.repeatedIn(output) != null;
+        Object value = value(row, f);
+        boolean hasBoth = f.equals(Operation.CAS) && !row.header().has(Column.EXPECTED);
+        Object written = hasBoth && value instanceof List<?> both && both.size() == 2 ? both.get(1) : value;
+        return withItsKey(row, written) != null;
+    }
+
+    private boolean hasBareOutput(Row row) {
+        Object output = QUERIES.contains(f(row)) && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
+        return output != null && withItsKey(row, output) == null;
+    }
+
+    private @Nullable IndependentValue withItsKey(Row row, @Nullable Object value) {
+        IndependentValue own = IndependentValue.of(f(row), cell(row, Column.VALUE));
+        return own == null ? null : own.repeatedIn(value);
     }
 
     private static boolean addsBracket(Row row) {
@@ -177,11 +198,9 @@ public final class RowHistory {
             case OK -> {
                 String f = f(row);
                 Object result = updatesReturnNothing && !QUERIES.contains(f) ? null : cell(row, Column.RESULT);
+                IndependentValue pair = outputsRepeatKeys ? withItsKey(row, result) : null;
                 // The value of a cas is its argument, and false as its result would mean that it was refused.
                 result = result != null || f.equals(Operation.CAS) ? result : value(row, f);
-                IndependentValue pair = outputsRepeatKeys && cell(row, Column.RESULT) != null && QUERIES.contains(f)
-                        ? independent(row, f).repeatedIn(result)
-                        : null;
                 result = pair == null ? result : pair.value();
                 to.columns.hasIgnoredFields |= result instanceof Map || ("".equals(result) && QUERIES.contains(f));
                 to.ok(lane, result);
