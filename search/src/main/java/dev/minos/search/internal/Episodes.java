@@ -165,7 +165,7 @@ final class Episodes {
             preferred = SingleFaults.class::isInstance;
         } else if (context.isSingleNode() && use.episodes == 1) {
             // The first episode has shown the node's steps, and no replica repairs what a crash there damages.
-            preferred = preferred.or(CrashPoints.class::isInstance);
+            preferred = preferred.or(one -> one instanceof CrashPoints && !scheduler.isHeldBack(one));
         }
         Strategy author = picker.next(context, use.timeout, preferred);
         if (author instanceof Regressions) {

@@ -88,6 +88,11 @@ final class Scheduler {
         account(author).halvings = Math.min(MOST_HALVINGS, account(author).halvings + 1);
     }
 
+    /** Returns whether the strategy's share is halved, because its last episode failed or missed its situation. */
+    boolean isHeldBack(Strategy strategy) {
+        return account(strategy).halvings > 0;
+    }
+
     private void charge(Strategy author, long millis) {
         account(author).owed -= millis;
         uncredited += author.goesFirst() ? 0 : millis;

@@ -88,7 +88,7 @@ final class FindingsTest {
                 .entry(
                         StoreProfile.UNKNOWN,
                         new RunEvents(List.of(), List.of(), Set.of()),
-                        new CrashRecord(List.of(), List.of()),
+                        new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                         null,
                         null,
                         List.of(),
@@ -316,7 +316,7 @@ final class FindingsTest {
         Triage triage = new Triage(directory.own().groups(), known.applyingTo(faults, run.directory()), faults);
         Findings.Found found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
         RunEvents events = new RunEvents(List.of(), List.of(), Set.of());
-        CrashRecord crashes = new CrashRecord(List.of(), List.of());
+        CrashRecord crashes = new CrashRecord(List.of(), List.of(), List.of(), List.of());
         directory.add(Entry.of(judged.entry(
                 StoreProfile.UNKNOWN, events, crashes, null, found.finding(), judged.shown(triage.known()), null)));
         return found;

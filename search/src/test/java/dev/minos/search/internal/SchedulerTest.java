@@ -1,6 +1,7 @@
 package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Scenario;
@@ -72,7 +73,9 @@ final class SchedulerTest {
     @Test
     void missesHalveAShareDownToAFloorAndOneSuccessRestoresIt() throws IOException {
         assertEquals(0.075 / 0.475, share(20, false, false), 0.03);
+        assertTrue(scheduler.isHeldBack(LONG));
         assertTrue(share(3, true, false) > 0.48);
+        assertFalse(scheduler.isHeldBack(LONG));
     }
 
     @Test

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param faults those that took effect
  * @param triggers those that were armed, whether or not their event came
  */
-public record CrashRecord(List<Seen> seen, List<FaultWindow> faults, List<String> triggers) {
+public record CrashRecord(
+        List<Seen> seen, List<FaultWindow> faults, List<String> triggers, List<RunEvents.Event> restarts) {
 
     private static final long AFTERMATH_NANOS = 700_000_000;
 
@@ -68,7 +71,7 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults, List<String
                 .flatMap(fault -> Stream.ofNullable(fault.trigger()))
                 .toList();
         return new CrashRecord(
-                seen, begun.stream().filter(FaultWindow::tookEffect).toList(), triggers);
+                seen, begun.stream().filter(FaultWindow::tookEffect).toList(), triggers, restarts);
     }
 
     private static Occurrence occurrence(long nanos, List<FaultWindow> faults, List<RunEvents.Event> restarts) {
@@ -83,6 +86,21 @@ public record CrashRecord(List<Seen> seen, List<FaultWindow> faults, List<String
                 .map(fault ->
                         new Occurrence(fault, (nanos - Math.max(fault.fromNanos(), restart.orElse(0))) / 1_000_000))
                 .orElse(new Occurrence(null, 0));
+    }
+
+    /** Returns the faults that no crash point cut short, either while they were active or in the recovery from them. */
+    public Set<FaultWindow> uninterrupted() {
+        Set<FaultWindow> whole = new HashSet<>(faults);
+        for (FaultWindow strike : faults) {
+            long nanos = strike.fromNanos();
+            if (strike.evidence().containsKey(FileStep.EVIDENCE)) {
+                whole.removeIf(fault -> !fault.equals(strike) && fault.covers(nanos));
+                if (restarts.stream().anyMatch(event -> event.fromNanos() < nanos && nanos < event.toNanos())) {
+                    whole.remove(occurrence(nanos, faults, restarts).cause());
+                }
+            }
+        }
+        return whole;
     }
 
     public boolean hasAwaited(FileStep step) {

@@ -12,22 +12,29 @@ import java.util.List;
 
 /** What can be done at a step. */
 enum Crash {
-    POWER,
-    KILL,
-    TEAR,
-    ERROR;
+    POWER(FaultKind.UNSYNC_DROP),
+    KILL(FaultKind.KILL),
+    TEAR(FaultKind.TORN_WRITE),
+    ERROR(FaultKind.DISK_ERROR);
+
+    private final FaultKind kind;
+
+    Crash(FaultKind kind) {
+        this.kind = kind;
+    }
 
     /** Returns those that make a difference there, the most telling first. */
     static List<Crash> at(FileStep step) {
         if (step.operation().equals("write")) {
-            boolean isEmpty = step.previous().matches("(create|truncate) .*");
+            boolean isEmpty =
+                    step.previous().startsWith("create ") || step.previous().startsWith("truncate ");
             return isEmpty ? List.of(KILL, TEAR, ERROR) : List.of(TEAR, ERROR, KILL, POWER);
         }
         return step.previous().startsWith("write ") ? List.of(ERROR, POWER, TEAR, KILL) : List.of(KILL, POWER, ERROR);
     }
 
     FaultKind kind() {
-        return FaultKind.of(of(Target.Role.ALL, 0, false));
+        return kind;
     }
 
     Fault of(Target target, long seed, boolean isStrict) {

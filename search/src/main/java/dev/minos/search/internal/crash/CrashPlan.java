@@ -46,6 +46,7 @@ final class CrashPlan {
     private final StepMap map;
     private final List<Crash> possible;
     private final boolean isStrict;
+    private final boolean dependsOnDamagedNode;
     private final List<Plan.Step> steps = new ArrayList<>();
     private final Set<Fault> rehearsed = new HashSet<>();
     private boolean needsLoad;
@@ -57,6 +58,11 @@ final class CrashPlan {
         this.rules = rules;
         this.map = map;
         this.isStrict = rules.isStrict() && context.choices().chance(Chance.STRICT_DISK);
+        double chance = rules.isAlone()
+                ? 1
+                : Chance.DEPEND_ON_DAMAGED + context.profile().ease();
+        this.dependsOnDamagedNode =
+                context.size() == 3 && mayIsolate() && context.choices().chance(chance);
     }
 
     /** Returns those that the search and the store's promises allow. */
@@ -110,7 +116,9 @@ final class CrashPlan {
                     .inject(restart(IT), 1));
         } else if (isLast || crash == Crash.TEAR) {
             // Otherwise the next visit does this. A rare step may not come, and then names no node to restart.
-            Target nodes = context.size() == 1 || (isLast && !map.isBusy(step)) ? Target.Role.ALL : target;
+            // A restart of all nodes also prevents a closing crash, which could be a suspended power failure.
+            boolean endsWithAll = !map.isBusy(step) || possible.equals(List.of(Crash.KILL));
+            Target nodes = context.size() == 1 || (isLast && endsWithAll) ? Target.Role.ALL : target;
             steps.add((context.size() == 1 ? written() : When.then(serving())).inject(restart(nodes), 1));
         }
     }
@@ -159,8 +167,7 @@ final class CrashPlan {
         }
         boolean nests = cause == Cause.CRASH_POINT && mayNest;
         if (before != null && nests && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
-            FileStep earlier = FileStep.parse(before.evidence().getOrDefault(FileStep.EVIDENCE, ""));
-            steps.add(reach(earlier, false).inject(again(before), WRITING));
+            steps.add(reach(guess.earlierStep().orElseThrow(), false).inject(again(before), WRITING));
             when = When.with(WRITING * 2 / 3);
         } else if (cause == Cause.RESTART
                 || cause == Cause.CRASH_POINT
@@ -213,12 +220,13 @@ final class CrashPlan {
                         : context.size() == 1 ? "n1" : node.group(1) + 1));
     }
 
+    boolean dependsOnDamagedNode() {
+        return dependsOnDamagedNode;
+    }
+
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */
     Strategy.Draft finish() {
-        double chance = rules.isAlone()
-                ? 1
-                : Chance.DEPEND_ON_DAMAGED + context.profile().ease();
-        if (context.size() == 3 && mayIsolate() && context.choices().chance(chance)) {
+        if (dependsOnDamagedNode) {
             long lag = context.failover() + WRITING;
             steps.add(When.then(context.profile().restart()).inject(new Isolate(Target.of(Alias.other(1))), 2 * lag));
             steps.add(When.instead(lag).inject(restart(IT), WRITING));

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class CrashPoints implements Strategy {
     private static final int VISITS = 6;
     private static final int VISITS_OF_A_RECOVERY = 2;
+    private static final List<String> REPLACING = List.of("rename", "truncate", "delete");
 
     /** Each visit costs a restart or two, and an episode should end before later writes hide what the first one did. */
     private static final long RESTARTING_MILLIS = 4_000;
@@ -184,7 +185,7 @@ public final class CrashPoints implements Strategy {
             visits.add(new Attempt(visit, map.guess(visit.step())));
             plan.visit(visit.step(), visit.crash(), left == 1);
             // The end of a cluster's plan needs the node of the last visit, which a step that does not come would lose.
-            if (left > 1 || count == 1 || !plan.hasReplicas()) {
+            if (left > 1 || !plan.hasReplicas() || (count == 1 && !plan.dependsOnDamagedNode())) {
                 for (Attempt next : ofRecovery(context, plan)) {
                     visits.add(next);
                     plan.interrupt(next.visit().step(), next.visit().crash());
@@ -232,7 +233,9 @@ public final class CrashPoints implements Strategy {
                 .thenComparingInt(step -> acted.getOrDefault(StepMap.action(step), 0))
                 .thenComparing(step -> !map.guess(step).hasRecurred())
                 // Until a new file is renamed or an old one goes, a crash seldom matters.
-                .thenComparing(step -> !step.text().matches(".*\\b(rename|truncate|delete) .*"));
+                .thenComparing(step -> REPLACING.stream()
+                        .noneMatch(verb ->
+                                step.operation().equals(verb) || step.previous().startsWith(verb)));
         return Comparator.comparingInt((Visit visit) -> triesEver(visit) + (map.isDispensable(visit.step()) ? 2 : 0))
                 .thenComparing(Visit::step, steps);
     }
@@ -292,10 +295,11 @@ public final class CrashPoints implements Strategy {
             boolean hasCome =
                     strikes.remove(visit.verb() + " at " + visit.step().text());
             count(visit, hasCome ? 0 : -1);
+            // A step is never armed if the crash point that causes it does not come, which is a miss too.
+            boolean wasAwaited = run.hasAwaited(visit.step())
+                    || attempt.guess().earlierStep().filter(run::hasAwaited).isPresent();
             // After a failure, the store may have been unable to take any step.
-            if (hasCome
-                    || (run.hasAwaited(visit.step())
-                            && (any.hasPassed() || run.struck().isEmpty()))) {
+            if (hasCome || (wasAwaited && (any.hasPassed() || run.struck().isEmpty()))) {
                 map(setup).causes.awaited(visit.step(), attempt.guess(), hasCome);
             }
         }

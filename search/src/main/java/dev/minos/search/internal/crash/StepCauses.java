@@ -27,7 +27,7 @@ final class StepCauses {
     /** A step that the load brings this often is likely to come while it is awaited under a heavier load. */
     private static final double LIKELY_INTERVAL_MILLIS = 20_000;
 
-    private static final int MOST_GUESSES = 3;
+    private static final int MOST_MISSES = 3;
     private static final Activity LOAD = new Activity(Cause.LOAD, "");
     private static final Activity RESTART = new Activity(Cause.RESTART, "");
 
@@ -38,6 +38,9 @@ final class StepCauses {
     /** These occasions were not cut short by a crash point, so a step that they lack counts against them. */
     private final Map<Activity, Integer> completed = new HashMap<>();
 
+    /** One draw asks for the guess of each step hundreds of times. */
+    private final Map<FileStep, Optional<Guess>> guesses = new HashMap<>();
+
     private long millis;
 
     /** @param detail the name of an operation, or the fault and the step of a crash point */
@@ -47,6 +50,13 @@ final class StepCauses {
     record Guess(Activity activity, Occurrence latest, double chance) {
         Cause cause() {
             return activity.cause();
+        }
+
+        /** Returns the step at which the cause struck, if the cause is a crash point. */
+        Optional<FileStep> earlierStep() {
+            return Optional.ofNullable(cause() == Cause.CRASH_POINT ? latest.cause() : null)
+                    .map(fault -> fault.evidence().get(FileStep.EVIDENCE))
+                    .map(FileStep::parse);
         }
 
         /** A single occurrence gives at most an even chance. */
@@ -68,16 +78,17 @@ final class StepCauses {
 
     private static final class Known {
         final Map<Activity, Tally> tallies = new LinkedHashMap<>(Map.of(LOAD, new Tally(OF_LOAD.latest(), 0, 0)));
+        /** The step was awaited in vain after these, and has not followed them since. */
         final Set<Activity> refuted = new HashSet<>();
+
+        int misses;
         boolean hasCome;
     }
 
     void learn(CrashRecord run, Duration took) {
         millis += took.toMillis();
-        Set<FaultWindow> whole = new HashSet<>(run.faults());
-        run.faults().stream()
-                .filter(fault -> fault.evidence().containsKey(FileStep.EVIDENCE))
-                .forEach(strike -> whole.removeIf(fault -> !fault.equals(strike) && fault.covers(strike.fromNanos())));
+        guesses.clear();
+        Set<FaultWindow> whole = run.uninterrupted();
         whole.forEach(fault -> activities(fault).forEach(activity -> completed.merge(activity, 1, Integer::sum)));
         for (Seen seen : run.seen()) {
             Set<FaultWindow> counted = new HashSet<>();
@@ -85,8 +96,10 @@ final class StepCauses {
                 FaultWindow fault = one.cause();
                 if (seen.count() > 0 && (fault == null || counted.add(fault))) {
                     Tally tally = new Tally(one, 1, whole.contains(fault) ? 0 : 1);
-                    activities(fault)
-                            .forEach(activity -> of(seen.step()).tallies.merge(activity, tally, Tally::and));
+                    for (Activity activity : activities(fault)) {
+                        of(seen.step()).tallies.merge(activity, tally, Tally::and);
+                        of(seen.step()).refuted.remove(activity);
+                    }
                 }
             }
         }
@@ -112,9 +125,12 @@ final class StepCauses {
 
     /** Returns the easiest of the likeliest causes; none once the step has been awaited in vain too often. */
     Optional<Guess> best(FileStep step) {
-        Known known = of(step);
+        return guesses.computeIfAbsent(step, unused -> likeliest(of(step)));
+    }
+
+    private Optional<Guess> likeliest(Known known) {
         return known.tallies.entrySet().stream()
-                .filter(one -> known.refuted.size() < MOST_GUESSES && !known.refuted.contains(one.getKey()))
+                .filter(one -> known.misses < MOST_MISSES && !known.refuted.contains(one.getKey()))
                 .map(one -> new Guess(one.getKey(), one.getValue().latest(), chance(one.getKey(), one.getValue())))
                 .min(Comparator.comparing((Guess guess) -> guess.chance() == 0)
                         .thenComparingInt(Guess::doubt)
@@ -136,14 +152,15 @@ final class StepCauses {
     /** A step that has come when it was awaited gets another try after its next miss. */
     void awaited(FileStep step, Guess guess, boolean hasCome) {
         Known known = of(step);
-        if (!hasCome && !known.hasCome) {
-            known.refuted.add(guess.activity());
+        if (!hasCome && !known.hasCome && known.refuted.add(guess.activity())) {
+            known.misses++;
+            guesses.remove(step);
         }
         known.hasCome = hasCome;
     }
 
     int misses(FileStep step) {
-        return of(step).refuted.size();
+        return of(step).misses;
     }
 
     private Known of(FileStep step) {

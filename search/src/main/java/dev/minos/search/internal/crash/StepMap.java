@@ -24,6 +24,7 @@ final class StepMap {
     final StepCauses causes = new StepCauses();
     private final Map<FileStep, Known> steps = new LinkedHashMap<>();
     private final Set<String> changedPaths = new HashSet<>();
+    private final Map<FileStep, String> kinds = new HashMap<>();
 
     private final Map<String, Long> syncs = new HashMap<>();
 
@@ -37,6 +38,7 @@ final class StepMap {
 
     void learn(CrashRecord run, Duration took) {
         causes.learn(run, took);
+        kinds.clear();
         millis += took.toMillis();
         for (Seen seen : run.seen()) {
             if (seen.count() > 0) {
@@ -72,6 +74,10 @@ final class StepMap {
      * of a database. All fsyncs that follow no change, as those of a whole directory at a start, are one kind.
      */
     String kind(FileStep step) {
+        return kinds.computeIfAbsent(step, this::classify);
+    }
+
+    private String classify(FileStep step) {
         FileStep before = FileStep.parse(step.previous());
         boolean followsChange = !before.operation().equals("fsync") && changedPaths.contains(before.path());
         String files = FILE_NAME.matcher(step.path()).replaceFirst("/$1");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Need;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +73,7 @@ final class CrashPointsTest {
     }
 
     private int skipped;
+    private Predicate<String> isArmed = step -> true;
 
     @TempDir
     Path run;
@@ -94,7 +97,7 @@ final class CrashPointsTest {
     private Scenario ran(CrashPoints points, boolean passes) throws IOException {
         Generator.Episode drawn = generator.draw(0, DISKS, SPEED, points::draw);
         Scenario scenario = drawn.scenario();
-        for (String step : awaited(scenario)) {
+        for (String step : awaited(scenario).stream().filter(isArmed).toList()) {
             Files.writeString(
                     run.resolve("faults.jsonl"),
                     "{\"id\": %d, \"phase\": \"skipped\", \"fault\": \"kill it\", \"trigger\": {\"on\": \"file %s within 1s\"}}%n"
@@ -183,7 +186,8 @@ final class CrashPointsTest {
 
         assertEquals("admin compact n1", scenario.faults().get(0).line());
         assertEquals(RENAME, awaited(scenario).get(0));
-        assertTrue(scenario.triggers().get(0).limit().toSeconds() > 6, scenario.triggers()::toString);
+        Duration limit = Objects.requireNonNull(scenario.triggers().get(0).limit());
+        assertTrue(limit.toSeconds() > 6, scenario.triggers()::toString);
     }
 
     @Test
@@ -226,7 +230,7 @@ final class CrashPointsTest {
     void aStepThatNeverComesIsGivenUp() throws IOException {
         CrashPoints points = points(Promises.DEFAULT);
         Set<String> early = new HashSet<>();
-        for (int episode = 0; episode < 4; episode++) {
+        for (int episode = 0; episode < 5; episode++) {
             early.addAll(awaited(ran(points, true)));
         }
         assertEquals(Set.of(APPEND, RENAME, REPAIR), early);
@@ -260,15 +264,81 @@ final class CrashPointsTest {
         return all;
     }
 
-    @Test
-    void rareStepsComeFirstEachAfterWhatBroughtItAbout() throws IOException {
-        // The repair has not followed these plain crashes, so it needs the torn write.
+    /** The repair has not followed these plain crashes, so it needs the torn write. */
+    private void recordPlainCrashes() throws IOException {
         for (int id = 3; id < 6; id++) {
             Files.writeString(
                     run.resolve("faults.jsonl"),
                     "{\"time\": 30, \"id\": %d, \"phase\": \"installed\", \"fault\": \"kill n1\"}%n".formatted(id),
                     StandardOpenOption.APPEND);
         }
+    }
+
+    @Test
+    void aStepIsGivenUpIfTheCrashPointBeforeItNeverComes() throws IOException {
+        recordPlainCrashes();
+        CrashPoints points = points(Promises.DEFAULT);
+        ran(points, true);
+        isArmed = step -> !step.equals(REPAIR);
+        ran(points, true);
+
+        List<String> next = ran(points, true).plan().lines();
+
+        assertFalse(next.stream().anyMatch(line -> line.endsWith(": torn-write all")), next::toString);
+    }
+
+    @Test
+    void aMissedStepIsAwaitedAgainOnceItHasComeAgain() throws IOException {
+        record(List.of(), Map.of(RENAME, List.of(1)));
+        FileStep step = FileStep.parse(RENAME);
+        StepCauses causes = new StepCauses();
+        for (int miss = 0; miss < 3; miss++) {
+            causes.learn(CrashRecord.read(run), QUICK);
+            causes.awaited(step, causes.best(step).orElseThrow(), false);
+            assertEquals(Optional.empty(), causes.best(step));
+        }
+        causes.learn(CrashRecord.read(run), QUICK);
+        assertEquals(Optional.empty(), causes.best(step));
+    }
+
+    @Test
+    void theNodeThatAClusterDependsOnIsNeverNamedByAStepOfItsRecovery() throws IOException {
+        record(List.of("kill n1", "kill n1", "admin compact n1"), Map.of(REPAIR, List.of(11, 21), RENAME, List.of(31)));
+        StoreProfile slow = StoreProfile.assumed(9_000, 9_000, 9_000);
+        Set<Boolean> endings = new HashSet<>();
+        for (int episode = 1; episode < 20; episode++) {
+            CrashPoints points = points(Promises.DEFAULT);
+            ran(points, true);
+            Scenario scenario =
+                    generator.draw(episode, DISKS, slow, points::draw).scenario();
+            String plan = scenario.plan().lines().toString();
+            assertEquals(!plan.contains("other-1"), plan.contains(REPAIR), plan);
+            endings.add(plan.contains(REPAIR));
+        }
+        assertEquals(Set.of(true, false), endings);
+    }
+
+    @Test
+    void aRecoveryThatWasStruckDoesNotCountAgainstItsLaterSteps() throws IOException {
+        record(List.of("kill n1", "kill n1"), Map.of(REPAIR, List.of(11, 31)));
+        // The second kill was healed at 28 s, when the process ran again.
+        Files.writeString(run.resolve("events.jsonl"), """
+                {"time": 28000000000, "event": "restart", "node": "n1", "phase": "began"}
+                {"time": 30000000000, "event": "restart", "node": "n1", "phase": "ended"}
+                """);
+        Files.writeString(run.resolve("faults.jsonl"), """
+                {"time": 29000000000, "id": 3, "phase": "installed", "fault": "kill n1", "evidence": {"step": "%s"}}
+                """.formatted(RENAME), StandardOpenOption.APPEND);
+        StepCauses causes = new StepCauses();
+
+        causes.learn(CrashRecord.read(run), QUICK);
+
+        assertEquals(2.0 / 3, causes.best(FileStep.parse(REPAIR)).orElseThrow().chance());
+    }
+
+    @Test
+    void rareStepsComeFirstEachAfterWhatBroughtItAbout() throws IOException {
+        recordPlainCrashes();
         List<Scenario> all = untried(Promises.DEFAULT);
 
         assertEquals(4, all.size(), "ten visits, of which four are at the busy step");
