@@ -233,7 +233,9 @@ public final class ProcessEffect extends NodeEffect {
                         || isOvertaken(process, node)
                         || process.isPaused()
                         || process.isStrobed()
-                        || process.mayRun();
+                        || process.mayRun()
+                        // A process that exits as it resumes is judged for its exit.
+                        || Waiting.until(() -> !process.isAlive(), TELLING);
             });
         }
         hit.forEach(this::awaitUp);
