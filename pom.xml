@@ -77,6 +77,8 @@
     <it.forks>1</it.forks>
     <!-- A test JVM ends before the optimizing compiler pays. .ci/nightly clears this for its long properties. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- Bytecode verification is a tenth of a test JVM's start. Nodes and commands that tests start keep it, as do long runs. -->
+    <test.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verifier>
     <!-- No full collections and short young ones: on a busy machine, a pause of a second deposes an embedded leader. -->
     <test.memory>-XX:+UseSerialGC -Xms1g -Xmx2g -Xmn96m -XX:MetaspaceSize=256m</test.memory>
     <!-- Newer JVMs would warn without these options, and older ones ignore them. -->
@@ -277,7 +279,7 @@
             <trimStackTrace>true</trimStackTrace>
             <forkCount>${test.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>${test.access} ${test.memory} ${test.jit}</argLine>
+            <argLine>${test.access} ${test.memory} ${test.jit} ${test.verifier}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -285,7 +287,7 @@
           <configuration>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
-            <argLine>${test.access} ${test.memory} ${test.jit}</argLine>
+            <argLine>${test.access} ${test.memory} ${test.jit} ${test.verifier}</argLine>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -352,7 +354,7 @@
     <profile>
       <id>long</id>
       <activation><property><name>minos.long</name><value>true</value></property></activation>
-      <properties><excludedGroups/></properties>
+      <properties><excludedGroups/><test.verifier/></properties>
     </profile>
     <!-- `mvn -N -Pknossos` copies Knossos to where ./minos finds it. Without -N, the modules would inherit these dependencies. -->
     <profile>

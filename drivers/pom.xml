@@ -16,6 +16,8 @@
   <properties>
     <!-- These tests mostly wait, and scenarios waits for them. -->
     <test.forks>2</test.forks>
+    <!-- The verifier must find every class that a client needs, although some of their dependencies are excluded. -->
+    <test.verifier/>
   </properties>
 
   <dependencies>

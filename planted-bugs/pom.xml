@@ -17,6 +17,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- The verifier must accept the classes that Byte Buddy rewrites. -->
+    <test.verifier/>
   </properties>
 
   <dependencies>
