@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.elements.ClassesShould;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SliceRule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -219,7 +221,20 @@ final class ArchitectureTest {
     /** Public types keep their packages, so a facade shares one with the types that its implementation uses. */
     @Test
     void packagesFormNoCycleAtAnyDepthButThroughAFacade() {
-        SliceRule rule = slices().matching("dev.minos.(**)").should().beFreeOfCycles();
+        // With a pattern, ArchUnit would compile a regular expression for each dependency.
+        SliceAssignment packages = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                String name = type.getPackageName();
+                return name.startsWith("dev.minos.") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the packages of Minos";
+            }
+        };
+        SliceRule rule = slices().assignedFrom(packages).should().beFreeOfCycles();
         for (String facade : CLASSES.stream().map(JavaClass::getPackageName).collect(toSet())) {
             if (!facade.contains(".internal")) {
                 // ArchUnit's own predicates would match a regular expression for each facade and dependency.

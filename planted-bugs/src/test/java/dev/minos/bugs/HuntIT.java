@@ -72,7 +72,11 @@ final class HuntIT {
     /** Not in the catalogue, so the agent knows nothing of it. */
     public static final class Nowhere extends PlantedBug {
         public Nowhere() {
-            super("Nothing", Place.of("dev.minos.kv.raft.Gone", "gone", 0), Flaw.class, Hunt.by("healthy"));
+            super(
+                    "Nothing",
+                    Place.of("dev.minos.kv.raft.Gone", "gone", 0),
+                    Flaw.class,
+                    Hunt.by("healthy").onNodes(1));
         }
 
         static final class Flaw {

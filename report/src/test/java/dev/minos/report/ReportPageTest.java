@@ -169,11 +169,14 @@ class ReportPageTest {
     @Test
     void longValuesLeaveFewerOperationsOnThePageNotALargerPage() throws IOException {
         RunFixture fixture = new RunFixture(directory, "wide");
-        for (int i = 0; i < 60_000; i++) {
+        int operations = 24_000;
+        for (int i = 0; i < operations; i++) {
             String value = "<&>" + "\u0001".repeat(60) + i;
             fixture.op(new RunFixture.Op(
                     1, "write", "k", value, null, "n1", 2L * i * RunFixture.MS, (2L * i + 1) * RunFixture.MS, "ok"));
         }
-        page(fixture.write());
+        String[] rows = page(fixture.write()).split(",\"write ");
+        assertTrue(rows.length > 1_000 && rows.length < operations, rows.length + " rows");
+        assertTrue((long) operations * rows[1_000].length() > LIMIT_BYTES, "all operations would have fitted");
     }
 }

@@ -67,6 +67,9 @@ final class OneVerdictTest {
             %s
             """;
 
+    /** A run also lasts until its store has served enough requests. */
+    private static final String BRIEF = "250ms";
+
     @TempDir
     Path directory;
 
@@ -93,7 +96,8 @@ final class OneVerdictTest {
     void aRecheckGivesTheVerdictOfTheRun(
             String store, String expected, String more, Conclusion conclusion, Cause cause, String words)
             throws Exception {
-        RunResult run = run(scenario(store, "1s", expected, more)).get(0);
+        String time = more != null && more.startsWith("stop-at-violation") ? "1s" : BRIEF;
+        RunResult run = run(scenario(store, time, expected, more)).get(0);
 
         assertEquals(List.of(conclusion, cause), List.of(run.conclusion(), run.cause()), run.sentence());
         assertTrue(run.sentence().contains(words), run.sentence());
@@ -132,7 +136,7 @@ final class OneVerdictTest {
 
     @Test
     void aSuiteCountsItsScenariosThatLeftNoHistory() throws Exception {
-        run(scenario("healthy", "1s", "linearizable", ""), scenario("unstartable", "1s", "linearizable", ""));
+        run(scenario("healthy", BRIEF, "linearizable", ""), scenario("unstartable", BRIEF, "linearizable", ""));
 
         assertEquals(3, minos("check", directory.toString()).code());
         assertTrue(page().contains("verdict-failed"));
@@ -140,7 +144,7 @@ final class OneVerdictTest {
 
     @Test
     void aSuiteThatWasInterruptedBetweenTwoScenariosIsUnknown() throws Exception {
-        run(scenario("last", "1s", "linearizable", ""), scenario("never", "1s", "linearizable", ""));
+        run(scenario("last", BRIEF, "linearizable", ""), scenario("never", BRIEF, "linearizable", ""));
 
         Output check = minos("check", directory.toString());
         assertEquals(2, check.code(), check.text());
@@ -151,7 +155,7 @@ final class OneVerdictTest {
     @ParameterizedTest
     @CsvSource({"healthy, 2, unknown", "stale, 1, violated"})
     void aRunThatWasKilledNeverPassesButItsViolationCounts(String store, int code, String outcome) throws Exception {
-        run(scenario(store, "1s", "linearizable", ""));
+        run(scenario(store, BRIEF, "linearizable", ""));
         Files.delete(directory.resolve("verdict.json"));
 
         assertEquals(code, minos("check", directory.toString()).code());
@@ -163,7 +167,7 @@ final class OneVerdictTest {
 
     @Test
     void aHistoryThatLostItsEndDoesNotPass() throws Exception {
-        run(scenario("healthy", "1s", "linearizable", ""));
+        run(scenario("healthy", BRIEF, "linearizable", ""));
         Path history = directory.resolve("history.jsonl");
         List<String> lines = Files.readAllLines(history);
         Files.write(history, lines.subList(0, lines.size() / 2));
@@ -181,7 +185,7 @@ final class OneVerdictTest {
 
     @Test
     void aRunWithoutItsHistoryDoesNotPass() throws Exception {
-        run(scenario("healthy", "1s", "linearizable", ""));
+        run(scenario("healthy", BRIEF, "linearizable", ""));
         Files.delete(directory.resolve("history.jsonl"));
 
         Output check = minos("check", directory.toString());
@@ -192,7 +196,7 @@ final class OneVerdictTest {
 
     @Test
     void thePageOfARunThatNeverStartedCanBeWrittenAgain(@TempDir Path pages) throws Exception {
-        run(scenario("unstartable", "1s", "linearizable", ""));
+        run(scenario("unstartable", BRIEF, "linearizable", ""));
         Files.deleteIfExists(directory.resolve("history.jsonl"));
         Path page = Files.writeString(pages.resolve("check.html"), "");
 
@@ -203,7 +207,7 @@ final class OneVerdictTest {
 
     @Test
     void aCompressedHistoryKeepsItsVerdict() throws Exception {
-        RunResult run = run(scenario("healthy", "1s", "linearizable", "")).get(0);
+        RunResult run = run(scenario("healthy", BRIEF, "linearizable", "")).get(0);
         Path history = directory.resolve("history.jsonl");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("history.jsonl.gz")))) {
             Files.copy(history, out);
@@ -216,7 +220,7 @@ final class OneVerdictTest {
 
     @Test
     void damagedLogsAreSkippedIfTornAndOtherwiseNamedWithTheirLine() throws Exception {
-        run(scenario("healthy", "1s", "linearizable", ""));
+        run(scenario("healthy", BRIEF, "linearizable", ""));
         Files.write(directory.resolve("status.jsonl"), new byte[] {'{', '"', (byte) 0xc3});
         assertTrue(page().contains("verdict-expected"));
 
@@ -244,7 +248,7 @@ final class OneVerdictTest {
     /** Several objects take their field names from records, so renaming a component would change the file. */
     @Test
     void theFieldsOfAVerdictKeepTheirNames() throws Exception {
-        run(scenario("stale", "1s", "violation", ""));
+        run(scenario("stale", BRIEF, "violation", ""));
         JsonNode verdict = JSON.readTree(directory.resolve("verdict.json").toFile());
 
         assertEquals(

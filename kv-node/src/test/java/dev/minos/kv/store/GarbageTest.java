@@ -1,7 +1,6 @@
 package dev.minos.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,9 +9,10 @@ import dev.minos.kv.store.internal.Garbage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,13 +34,17 @@ final class GarbageTest {
                             .setDisableAutoCompactions(true)
                             .build());
             store.apply(new Position(1, 0), new Command.SetQuota(16 << 20));
-            Random random = new Random(1);
+            SplittableRandom random = new SplittableRandom(1);
             byte[] value = new byte[valueBytes];
             for (int i = 1; i < BOUND / valueBytes; i++) {
                 random.nextBytes(value);
                 byte[] key = ("k" + i % (15_000_000 / valueBytes)).getBytes(UTF_8);
                 store.apply(new Position(1, i), new Command.Write(List.of(Change.put(key, value)), List.of(), null));
-                assertArrayEquals(value, Objects.requireNonNull(store.get(key)).value());
+                assertEquals(
+                        -1,
+                        Arrays.mismatch(
+                                value, Objects.requireNonNull(store.get(key)).value()),
+                        "the first wrong byte");
                 long tables = store.db().getLongProperty("rocksdb.live-sst-files-size");
                 assertTrue(tables <= BOUND, tables + " bytes after write " + i);
             }
@@ -55,7 +59,7 @@ final class GarbageTest {
                 FlushOptions flush = new FlushOptions();
                 Garbage garbage = new Garbage(store.db(), compactions::add)) {
             byte[] value = new byte[49 << 20];
-            new Random(1).nextBytes(value);
+            new SplittableRandom(1).nextBytes(value);
             store.db().put(new byte[1], value);
             store.db().flush(flush);
             try {

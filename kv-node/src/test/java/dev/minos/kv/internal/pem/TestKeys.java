@@ -37,6 +37,8 @@ public record TestKeys(KeyPair pair, X509CertificateHolder certificate) {
                 : KeyPairGenerator.getInstance(algorithm, PROVIDER);
         if (algorithm.equals("EC")) {
             generator.initialize(256);
+        } else if (algorithm.equals("RSA")) {
+            generator.initialize(2048);
         }
         KeyPair pair = generator.generateKeyPair();
         X500Name name = new X500Name("CN=" + algorithm);
