@@ -22,7 +22,7 @@ public interface SearchParameters {
         double CONTENTION_AT_PRIMARY = 0.4;
         double CONTENTION = 0.14;
         double EXTREMES_BESIDE_CHAINS = 0.2;
-        double EXTREMES = 0.36;
+        double EXTREMES = 0.42;
         double MOST_CONTENTION = 0.8;
         double CONTENTION_GROWTH = 1.3;
         double LAG_UNTRIED = 0.2;
