@@ -12,7 +12,8 @@ workload:
 warm-up: 1s
 time: 6s
 schedule:
-  - {faults: [slow-fsync leader 150ms, cut leader>followers], for: 1500ms}
+  # When it resumes, it has accepted writes, and reads its successor's entries before it appends them.
+  - {faults: [slow-fsync leader 150ms, pause leader], for: 1500ms}
   - {wait: 500ms}
 quiet: 1s
 expect: {consistent: linearizable, stale: any}
