@@ -307,7 +307,10 @@ class ReportPageIT {
         assertEquals(
                 "1 scenario fixed, but not confirmed.",
                 browser.find("#verdict h1").getText());
-        String listed = browser.all("#verdict li").stream().map(WebElement::getText).toList().toString();
+        String listed = browser.all("#verdict li").stream()
+                .map(WebElement::getText)
+                .toList()
+                .toString();
         assertTrue(listed.contains("the verdict of default changed from “stale reads” to “linearizable”"), listed);
         assertEquals(2, browser.all("svg.curve polyline").size());
         browser.picture("comparison");
