@@ -83,6 +83,18 @@ final class LossyFailoverProperties {
     }
 
     @Test
+    void aWatcherThatIsAheadOfTheNewPrimaryIsNoFailureToRecover() throws Exception {
+        WorkloadKind kind = WorkloadKind.all().stream()
+                .filter(one -> one.word().equals("watch"))
+                .findFirst()
+                .orElseThrow();
+        Ended run = run(scenario(kind, Survival.NOT_PROMISED, 200, 1), new LossyStore(kind, LOSSY, 5), 1);
+
+        assertEquals(Cause.ANOMALY, run.result.cause(), run.result.sentence());
+        assertEquals(List.of(), run.unexcused);
+    }
+
+    @Test
     void anInventedValueIsNeverExcused() throws Exception {
         WorkloadKind kind = RegisterWorkload.KIND;
         Ended run = run(scenario(kind, Survival.NOT_PROMISED), new LossyStore(kind, LOSSY, 5).inventing(), 1);
@@ -134,12 +146,16 @@ final class LossyFailoverProperties {
 
     /** The standby gets more writes than it has lost, so that it uses their versions and offsets again. */
     private static Scenario scenario(WorkloadKind kind, Survival survival) {
+        return scenario(kind, survival, 50, 80);
+    }
+
+    private static Scenario scenario(WorkloadKind kind, Survival survival, int writesBefore, int writesAfter) {
         Duration instant = Duration.ofMillis(1);
         Duration patience = Duration.ofSeconds(60);
         return ScenarioBuilder.of(cell(kind).scenario(), draft -> {
             draft.schedule = List.of(
-                    new Step(instant, List.of(), Duration.ZERO, null, new Step.Until(50, patience)),
-                    new Step(Duration.ZERO, List.of("pause n1"), instant, null, new Step.Until(80, patience)));
+                    new Step(instant, List.of(), Duration.ZERO, null, new Step.Until(writesBefore, patience)),
+                    new Step(Duration.ZERO, List.of("pause n1"), instant, null, new Step.Until(writesAfter, patience)));
             draft.timing =
                     new Timing(Duration.ZERO, instant.multipliedBy(2), Duration.ZERO, Duration.ofMinutes(10), false);
             draft.holdTo = survival == Survival.DEMANDED ? Set.of("failover") : Set.of();

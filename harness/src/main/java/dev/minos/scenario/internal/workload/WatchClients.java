@@ -20,6 +20,8 @@ final class WatchClients implements WorkloadClients {
     private final WorkloadRun run;
     private final Duration maxSilence;
     private final List<Watcher> watchers = new ArrayList<>();
+    private int lastKeys;
+    private long lastVersion;
 
     WatchClients(WorkloadRun run, Duration maxSilence) {
         this.run = run;
@@ -72,23 +74,30 @@ final class WatchClients implements WorkloadClients {
         return wrong;
     }
 
-    /** Null if no write is acknowledged. A write that cannot be repeated is followed by one of another key. */
+    /**
+     * Returns null if no write is acknowledged. A store that has lost writes uses their versions again, and a watcher
+     * skips those. So the writes go on until they are ahead of every watcher, and the history shows what it skipped.
+     */
     private @Nullable String writeLastKey(ClientSession session) throws InterruptedException {
+        long latest = watchers.stream().mapToLong(Watcher::latestVersion).max().orElse(-1);
+        long deadline = System.nanoTime() + run.settleWithin().toNanos();
         Retries store = new Retries(run, session);
-        if (run.system().capabilities().contains(Capability.IDEMPOTENT_WRITES)) {
-            return write(session, store, END) ? WatchWorkload.PREFIX + END : null;
-        }
-        List<String> names = new ArrayList<>();
-        String failure = run.settle(() -> {
-            names.add(END + names.size());
-            return write(session, store, names.get(names.size() - 1)) ? null : "not acknowledged";
-        });
-        return failure == null ? WatchWorkload.PREFIX + names.get(names.size() - 1) : null;
+        do {
+            boolean isDecided = run.system().capabilities().contains(Capability.IDEMPOTENT_WRITES)
+                    ? writeAnotherKey(session, store)
+                    : run.settle(() -> writeAnotherKey(session, store) ? null : "not acknowledged") == null;
+            if (!isDecided) {
+                return null;
+            }
+        } while (lastVersion >= 0 && lastVersion <= latest && System.nanoTime() < deadline && !run.isInterrupted());
+        return WatchWorkload.PREFIX + END + lastKeys;
     }
 
-    private static boolean write(ClientSession session, Retries store, String name) {
-        return change(session, store, new Request.Write(WatchWorkload.PREFIX + name, name))
-                .decided();
+    private boolean writeAnotherKey(ClientSession session, Retries store) {
+        String name = END + ++lastKeys;
+        Reply reply = change(session, store, new Request.Write(WatchWorkload.PREFIX + name, name));
+        lastVersion = reply.version();
+        return reply.decided();
     }
 
     private static Reply change(ClientSession session, Retries store, Request change) {

@@ -32,6 +32,7 @@ final class Watcher implements WorkloadClients.Client {
     private final @Nullable String home;
     private ClientSession session;
     private String cursor = "0";
+    private long latestVersion = -1;
     private int node;
     private int batchesLeft;
     private @Nullable EventStream stream;
@@ -56,6 +57,11 @@ final class Watcher implements WorkloadClients.Client {
 
     String cursor() {
         return cursor;
+    }
+
+    /** Returns the highest version that it has received or listed. */
+    long latestVersion() {
+        return latestVersion;
     }
 
     /** That changes were said to be forgotten which nodes must still have; null when none were. */
@@ -142,6 +148,7 @@ final class Watcher implements WorkloadClients.Client {
             EventStream.Told next = stream.next(Duration.ofNanos(left));
             if (next != null) {
                 cursor = next.cursor();
+                latestVersion = Math.max(latestVersion, next.version());
                 if (next.kind() != null) {
                     told.add(Arrays.asList(next.kind(), next.key(), next.value(), next.version()));
                     hasSeenAwaited |= next.key().equals(awaited);
@@ -172,6 +179,7 @@ final class Watcher implements WorkloadClients.Client {
         if (reply.outcome() == Outcome.OK && reply.version() >= 0) {
             session = next;
             cursor = String.valueOf(reply.version());
+            latestVersion = Math.max(latestVersion, reply.version());
             Reply.Page shown = reply.page();
             // What is listed already is told no more.
             if (shown != null
