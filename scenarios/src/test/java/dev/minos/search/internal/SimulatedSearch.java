@@ -56,7 +56,7 @@ final class SimulatedSearch {
         }
         RunResult result = results.get(0);
         RunEvents events = RunEvents.read(directory);
-        String gap = episodes.ended(use, next, result, events, 1_000);
+        String gap = episodes.ended(use, next, result, events, CrashRecord.read(directory), 1_000);
         episodes.recorded(EpisodeResult.of(next, results, any -> true)
                 .entry(
                         episodes.profile(),

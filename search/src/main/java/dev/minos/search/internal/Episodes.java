@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.fault.AdminFault;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
@@ -38,6 +39,7 @@ import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.search.internal.crash.DiskErrors;
 import dev.minos.system.Capability;
@@ -208,7 +210,13 @@ final class Episodes {
         }
         int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : profile.rate();
         List<Plan.Step> steps = parts.get(0).plan().steps();
-        long millis = Share.BUDGET_PER_COST * context.cost(steps) + Millis.LEAST_BUDGET;
+        // The cost leaves out how long the store's own operations take, which is not measured.
+        long operations = steps.stream()
+                .filter(step -> step.fault() instanceof AdminFault)
+                .count();
+        long millis = Share.BUDGET_PER_COST * context.cost(steps)
+                + Millis.LEAST_BUDGET
+                + operations * Millis.BUDGET_PER_OPERATION;
         Duration budget = isProbe || steps.isEmpty() ? Timing.ENDLESS : Duration.ofMillis(millis);
         return new PlannedEpisode(author, drawn, Workloads.within(rate, parts), expected, budget);
     }
@@ -260,7 +268,12 @@ final class Episodes {
 
     /** Returns why the episode tested too little for its kind, whatever its verdict; null if it tested enough. */
     synchronized @Nullable String ended(
-            ClusterUse use, PlannedEpisode episode, RunResult result, RunEvents events, long checkMillis)
+            ClusterUse use,
+            PlannedEpisode episode,
+            RunResult result,
+            RunEvents events,
+            CrashRecord crashes,
+            long checkMillis)
             throws IOException {
         List<Long> changes = Measurements.changes(events);
         boolean isChain = episode.aimsAtElections();
@@ -298,7 +311,7 @@ final class Episodes {
         }
         Duration took = Duration.ofMillis(own);
         Strategy.Outcome outcome =
-                new Strategy.Outcome(drawn.draft(), drawn.scenario(), result.directory(), events, took, hasPassed);
+                new Strategy.Outcome(drawn.draft(), drawn.scenario(), events, crashes, took, hasPassed);
         scheduler.ended(episode.author(), outcome, RunVerdict.of(result).isUnknownFromOverload());
         return gap;
     }

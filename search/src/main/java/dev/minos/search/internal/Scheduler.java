@@ -1,7 +1,6 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.internal.generate.Strategy;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +67,7 @@ final class Scheduler {
      * @param author null if the episode was not scheduled
      * @param wasOverloaded whether the machine, and not the strategy, is to blame if it has no verdict
      */
-    void ended(@Nullable Strategy author, Strategy.Outcome outcome, boolean wasOverloaded) throws IOException {
+    void ended(@Nullable Strategy author, Strategy.Outcome outcome, boolean wasOverloaded) {
         for (Strategy strategy : accounts.keySet()) {
             strategy.learn(outcome);
         }

@@ -348,7 +348,7 @@ public final class Search {
         // The first phase is the start of the cluster.
         Map<String, Long> phases = job.warm.phaseMillis();
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
-        String gap = episodes.ended(job.use, next, result, events, checkMillis);
+        String gap = episodes.ended(job.use, next, result, events, crashes, checkMillis);
         if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
             gap = "None of its faults took effect.";
         }

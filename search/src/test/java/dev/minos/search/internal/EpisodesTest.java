@@ -27,6 +27,7 @@ import dev.minos.scenario.internal.generate.SingleFaults;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -212,7 +213,7 @@ final class EpisodesTest {
                 new RunConditions(null, List.of()),
                 Cause.NONE,
                 Observations.NONE);
-        assertNull(episodes.ended(use, first, result, RunEvents.read(run), 0));
+        assertNull(episodes.ended(use, first, result, RunEvents.read(run), CrashRecord.read(run), 0));
 
         Scenario second = episodes.next(2, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));

@@ -11,8 +11,8 @@ import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -54,8 +54,8 @@ final class SchedulerTest {
                     new Strategy.Outcome(
                             new Strategy.Draft(TrafficProfile.USUAL, List.of()),
                             ANY,
-                            Path.of(""),
                             new RunEvents(List.of(), List.of(), Set.of()),
+                            new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                             Duration.ofMillis(author.millis()),
                             pass || author.equals(SHORT)),
                     isOverloaded);

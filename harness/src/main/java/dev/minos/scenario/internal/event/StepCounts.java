@@ -37,7 +37,7 @@ final class StepCounts {
         }
     }
 
-    /** Returns the count and the times of each step, by its text. A burst has only the time of its start. */
+    /** Returns the count and the times of each step, by its text. A burst has one time for each 100 ms. */
     synchronized ObjectNode json() {
         return earlier.deepCopy().setAll(steps.deepCopy());
     }

@@ -37,6 +37,7 @@ public interface SearchParameters {
         double UNMET_PAIRS = 0.3;
         double UPGRADES = 0.45;
         int BUDGET_PER_COST = 2;
+        int MISSES_PER_STEP = 3;
         double SINGLE_NODES = 0.08;
         double CRASH_POINTS_BESIDE_CHAINS = 0.3;
         double CRASH_POINTS = 0.45;
@@ -124,6 +125,10 @@ public interface SearchParameters {
         long LONGEST_CHAIN = 90_000;
         long WRITE = 5;
         long LEAST_BUDGET = 8_000;
+        long BUDGET_PER_OPERATION = 3_000;
         long FILE_STEP_WAIT = 1_500;
+
+        /** A step that the load brings this often is likely to come while it is awaited under a heavier load. */
+        long LIKELY_STEP_INTERVAL = 20_000;
     }
 }

@@ -4,8 +4,7 @@ import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.result.RunEvents;
-import java.io.IOException;
-import java.nio.file.Path;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.time.Duration;
 import java.util.List;
 
@@ -40,11 +39,9 @@ public interface Strategy {
         }
     }
 
-    /**
-     * @param draft as it was drawn; the store's promises may have ruled out some of its faults
-     * @param run its directory, which is deleted soon afterwards
-     */
-    record Outcome(Draft draft, Scenario scenario, Path run, RunEvents events, Duration took, boolean hasPassed) {}
+    /** @param draft as it was drawn; the store's promises may have ruled out some of its faults */
+    record Outcome(
+            Draft draft, Scenario scenario, RunEvents events, CrashRecord crashes, Duration took, boolean hasPassed) {}
 
     /** Returns the strategy's relative claim to time, or 0 if it cannot run on this cluster. */
     double share(DrawContext context);
@@ -73,7 +70,7 @@ public interface Strategy {
     default void dropped(Draft own) {}
 
     /** A strategy is told of every episode of the search, whichever strategy drew it. */
-    default void learn(Outcome any) throws IOException {}
+    default void learn(Outcome any) {}
 
     /** The author is told last, and returns whether the episode reached the situation for which it was drawn. */
     default boolean ended(Outcome own) {

@@ -18,7 +18,6 @@ import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.search.internal.crash.StepCauses.Guess;
 import dev.minos.system.internal.spi.Promises;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -277,8 +276,8 @@ public final class CrashPoints implements Strategy {
     }
 
     @Override
-    public void learn(Outcome any) throws IOException {
-        CrashRecord run = CrashRecord.read(any.run());
+    public void learn(Outcome any) {
+        CrashRecord run = any.crashes();
         // The steps of another build would never come on a cluster of the first.
         if (run.seen().isEmpty() || Upgrades.areIn(any.scenario())) {
             return;

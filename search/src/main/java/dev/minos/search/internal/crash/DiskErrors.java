@@ -19,9 +19,7 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
-import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +29,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets each form of I/O error meet each activity of a store, in the files that the activity uses. An error in all files
@@ -56,25 +53,11 @@ public final class DiskErrors implements Strategy {
     /** Requests wait for the fsyncs of these files, so an error there would end the node before an operation began. */
     private final Set<String> logs = new HashSet<>();
 
-    /** @param operation the name of one of the store's own; empty for any other cause */
-    private record Activity(Cause cause, String operation) {
-        static final Activity LOAD = new Activity(Cause.LOAD, "");
-        static final Activity RESTART = new Activity(Cause.RESTART, "");
-        static final Activity ABSENCE = new Activity(Cause.ABSENCE, "");
-
-        static Activity of(@Nullable FaultWindow fault) {
-            if (fault != null && Fault.parse(fault.fault()) instanceof AdminFault admin) {
-                return new Activity(Cause.OPERATION, admin.operation());
-            }
-            return Cause.of(fault) == Cause.CRASH_POINT ? RESTART : new Activity(Cause.of(fault), "");
-        }
-    }
-
     private record Meeting(FaultTemplate error, Activity activity) {
         /** A recovery mostly reads, and everything else mostly writes. */
         double weight() {
             boolean isTypical = error.fails(Operation.READ) == activity.equals(Activity.RESTART);
-            double rarity = switch (activity.cause) {
+            double rarity = switch (activity.cause()) {
                 case RESTART, OPERATION -> 1;
                 case LOAD -> Decay.MILD;
                 default -> Decay.STRONG;
@@ -83,7 +66,7 @@ public final class DiskErrors implements Strategy {
         }
 
         String name() {
-            return error.text() + " " + activity.cause + " " + activity.operation;
+            return error.text() + " " + activity.cause() + " " + activity.detail();
         }
     }
 
@@ -115,9 +98,8 @@ public final class DiskErrors implements Strategy {
     }
 
     @Override
-    public void learn(Outcome any) throws IOException {
-        CrashRecord run = CrashRecord.read(any.run());
-        for (CrashRecord.Seen seen : run.seen()) {
+    public void learn(Outcome any) {
+        for (CrashRecord.Seen seen : any.crashes().seen()) {
             String glob = seen.step().glob();
             if (seen.step().operation().equals("write")) {
                 writes.merge(glob, seen.count(), Math::max);
@@ -130,7 +112,7 @@ public final class DiskErrors implements Strategy {
                 }
             }
             if (seen.count() > 0) {
-                files.computeIfAbsent(Activity.of(seen.cause()), unused -> new HashSet<>())
+                files.computeIfAbsent(Activity.after(seen.cause()).get(0), unused -> new HashSet<>())
                         .add(glob);
             }
         }
@@ -163,7 +145,7 @@ public final class DiskErrors implements Strategy {
         FaultTemplate crash = Choices.preferring(context.suddenCrashes(), one -> one.kind() == FaultKind.UNSYNC_DROP)
                 .get(0);
         AdminFault operation = operations.stream()
-                .filter(one -> one.operation().equals(meeting.activity.operation))
+                .filter(one -> one.operation().equals(meeting.activity.detail()))
                 .findFirst()
                 .orElse(null);
         // An error at all nodes may end only the leader, and so cause a failover.
@@ -224,7 +206,7 @@ public final class DiskErrors implements Strategy {
         writes.keySet().stream()
                 .filter(glob -> meeting.error.fails(Operation.READ) || changed.contains(glob))
                 .filter(glob -> !meeting.error.fails(Operation.FSYNC) || synced.contains(glob))
-                .filter(glob -> meeting.activity.cause != Cause.OPERATION || !logs.contains(glob))
+                .filter(glob -> meeting.activity.cause() != Cause.OPERATION || !logs.contains(glob))
                 .forEach(globs::add);
         ToDoubleFunction<String> size =
                 glob -> Math.sqrt(1.0 + writes.getOrDefault(glob, 0L)) * (synced.contains(glob) ? 1 : Decay.STRONG);

@@ -1,9 +1,8 @@
 package dev.minos.search.internal.crash;
 
-import dev.minos.fault.AdminFault;
-import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.shrink.CrashRecord.Occurrence;
@@ -24,14 +23,8 @@ import org.jspecify.annotations.Nullable;
  * of its occasions, in all runs, on which the step came.
  */
 final class StepCauses {
-    /** A step that the load brings this often is likely to come while it is awaited under a heavier load. */
-    private static final double LIKELY_INTERVAL_MILLIS = 20_000;
 
-    private static final int MOST_MISSES = 3;
-    private static final Activity LOAD = new Activity(Cause.LOAD, "");
-    private static final Activity RESTART = new Activity(Cause.RESTART, "");
-
-    static final Guess OF_LOAD = new Guess(LOAD, new Occurrence(null, 0), 1);
+    static final Guess OF_LOAD = new Guess(Activity.LOAD, new Occurrence(null, 0), 1);
 
     private final Map<FileStep, Known> steps = new HashMap<>();
 
@@ -42,9 +35,6 @@ final class StepCauses {
     private final Map<FileStep, Optional<Guess>> guesses = new HashMap<>();
 
     private long millis;
-
-    /** @param detail the name of an operation, or the fault and the step of a crash point */
-    record Activity(Cause cause, String detail) {}
 
     /** @param latest the occurrence whose fault is to be repeated */
     record Guess(Activity activity, Occurrence latest, double chance) {
@@ -77,7 +67,8 @@ final class StepCauses {
     }
 
     private static final class Known {
-        final Map<Activity, Tally> tallies = new LinkedHashMap<>(Map.of(LOAD, new Tally(OF_LOAD.latest(), 0, 0)));
+        final Map<Activity, Tally> tallies =
+                new LinkedHashMap<>(Map.of(Activity.LOAD, new Tally(OF_LOAD.latest(), 0, 0)));
         /** The step was awaited in vain after these, and has not followed them since. */
         final Set<Activity> refuted = new HashSet<>();
 
@@ -89,14 +80,15 @@ final class StepCauses {
         millis += took.toMillis();
         guesses.clear();
         Set<FaultWindow> whole = run.uninterrupted();
-        whole.forEach(fault -> activities(fault).forEach(activity -> completed.merge(activity, 1, Integer::sum)));
+        whole.forEach(fault -> Activity.after(fault).forEach(activity -> completed.merge(activity, 1, Integer::sum)));
+        Map<@Nullable FaultWindow, List<Activity>> activities = new HashMap<>();
         for (Seen seen : run.seen()) {
             Set<FaultWindow> counted = new HashSet<>();
             for (Occurrence one : seen.occurrences()) {
                 FaultWindow fault = one.cause();
                 if (seen.count() > 0 && (fault == null || counted.add(fault))) {
                     Tally tally = new Tally(one, 1, whole.contains(fault) ? 0 : 1);
-                    for (Activity activity : activities(fault)) {
+                    for (Activity activity : activities.computeIfAbsent(fault, Activity::after)) {
                         of(seen.step()).tallies.merge(activity, tally, Tally::and);
                         of(seen.step()).refuted.remove(activity);
                     }
@@ -105,22 +97,9 @@ final class StepCauses {
         }
     }
 
-    private static List<Activity> activities(@Nullable FaultWindow fault) {
-        if (fault == null) {
-            return List.of(LOAD);
-        }
-        Cause cause = Cause.of(fault);
-        String verb = FaultKind.verbOf(fault.fault());
-        return switch (cause) {
-            case OPERATION ->
-                List.of(new Activity(
-                        cause, Fault.parse(fault.fault()) instanceof AdminFault admin ? admin.operation() : verb));
-            case CRASH_POINT ->
-                List.of(
-                        RESTART,
-                        new Activity(cause, verb + " " + fault.evidence().get(FileStep.EVIDENCE)));
-            default -> List.of(new Activity(cause, ""));
-        };
+    /** Returns the time of all runs so far. */
+    long millis() {
+        return millis;
     }
 
     /** Returns the easiest of the likeliest causes; none once the step has been awaited in vain too often. */
@@ -130,7 +109,7 @@ final class StepCauses {
 
     private Optional<Guess> likeliest(Known known) {
         return known.tallies.entrySet().stream()
-                .filter(one -> known.misses < MOST_MISSES && !known.refuted.contains(one.getKey()))
+                .filter(one -> known.misses < Share.MISSES_PER_STEP && !known.refuted.contains(one.getKey()))
                 .map(one -> new Guess(one.getKey(), one.getValue().latest(), chance(one.getKey(), one.getValue())))
                 .min(Comparator.comparing((Guess guess) -> guess.chance() == 0)
                         .thenComparingInt(Guess::doubt)
@@ -143,7 +122,7 @@ final class StepCauses {
         double came = tally.came();
         int occasions = completed.getOrDefault(activity, 0) + tally.cutShort();
         return switch (activity.cause()) {
-            case LOAD -> came / (came + 2) * Math.min(1, came * LIKELY_INTERVAL_MILLIS / (millis + 1));
+            case LOAD -> came / (came + 2) * Math.min(1, came * Millis.LIKELY_STEP_INTERVAL / (millis + 1));
             case CRASH_POINT -> came / (occasions + 2);
             default -> came / (occasions + 1);
         };

@@ -29,7 +29,6 @@ final class StepMap {
     private final Map<String, Long> syncs = new HashMap<>();
 
     private Set<FileStep> busy = Set.of();
-    private long millis;
 
     private static final class Known {
         long count;
@@ -39,7 +38,7 @@ final class StepMap {
     void learn(CrashRecord run, Duration took) {
         causes.learn(run, took);
         kinds.clear();
-        millis += took.toMillis();
+
         for (Seen seen : run.seen()) {
             if (seen.count() > 0) {
                 Known known = steps.computeIfAbsent(seen.step(), unused -> new Known());
@@ -101,7 +100,7 @@ final class StepMap {
 
     /** The mean time between two of them, in milliseconds. */
     long interval(FileStep step) {
-        return millis / Math.max(1, isBusy(step) ? of(step).count : of(step).bursts);
+        return causes.millis() / Math.max(1, isBusy(step) ? of(step).count : of(step).bursts);
     }
 
     /** Returns whether it is among the most frequent, which carry the clients' writes. */
@@ -114,7 +113,7 @@ final class StepMap {
         return step.operation().equals("write")
                 && step.previous().equals(action(step))
                 && !syncs.containsKey(step.path())
-                && syncs.values().stream().anyMatch(count -> count * 1_000 > millis);
+                && syncs.values().stream().anyMatch(count -> count * 1_000 > causes.millis());
     }
 
     /** The step without its context. */

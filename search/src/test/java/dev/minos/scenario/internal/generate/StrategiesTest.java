@@ -14,8 +14,8 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.internal.spi.Promises;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,8 +59,8 @@ final class StrategiesTest {
         return new Strategy.Outcome(
                 new Strategy.Draft(TrafficProfile.USUAL, scenario.plan().steps()),
                 scenario,
-                Path.of(""),
                 new RunEvents(List.of(events), strikes, Set.of()),
+                new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                 SECOND,
                 true);
     }

@@ -104,8 +104,8 @@ final class CrashPointsTest {
                             .formatted(--skipped, step),
                     StandardOpenOption.APPEND);
         }
-        Strategy.Outcome outcome =
-                new Strategy.Outcome(drawn.draft(), scenario, run, RunEvents.read(run), QUICK, passes);
+        Strategy.Outcome outcome = new Strategy.Outcome(
+                drawn.draft(), scenario, RunEvents.read(run), CrashRecord.read(run), QUICK, passes);
         points.learn(outcome);
         assertTrue(points.ended(outcome));
         return scenario;
@@ -250,7 +250,8 @@ final class CrashPointsTest {
     private List<Scenario> untried(Promises promises) throws IOException {
         CrashPoints points = points(promises);
         Generator.Episode survey = generator.draw(0, DISKS, SPEED, points::draw);
-        points.learn(new Strategy.Outcome(survey.draft(), survey.scenario(), run, RunEvents.read(run), QUICK, true));
+        points.learn(new Strategy.Outcome(
+                survey.draft(), survey.scenario(), RunEvents.read(run), CrashRecord.read(run), QUICK, true));
         List<Scenario> all = new ArrayList<>();
         while (all.size() < 20 && points.hasMore(generator.context(DISKS, SPEED))) {
             Scenario scenario =

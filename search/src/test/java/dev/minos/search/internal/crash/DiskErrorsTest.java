@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,12 @@ final class DiskErrorsTest {
         for (int number = 0; number < 16; number++) {
             Generator.Episode drawn = generator.draw(number, ONE, SPEED, errors::draw);
             errors.learn(new Strategy.Outcome(
-                    drawn.draft(), drawn.scenario(), run, RunEvents.read(run), Duration.ofSeconds(3), true));
+                    drawn.draft(),
+                    drawn.scenario(),
+                    RunEvents.read(run),
+                    CrashRecord.read(run),
+                    Duration.ofSeconds(3),
+                    true));
             plans.add(String.join("; ", drawn.scenario().plan().lines()));
         }
     }
