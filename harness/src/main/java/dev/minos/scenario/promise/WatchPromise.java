@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>all watchers receive the same change at one version, and its writer was acknowledged with that version;
  *   <li>a watcher that received a later version received every change after its start that was acknowledged or
  *     delivered to any watcher. (A delete of an absent key is no change; whether the key existed follows from what this
- *     watcher received.)
+ *     watcher received.) If it started at the version of its own listing, that includes every write that was invoked
+ *     after the listing, whatever its version.
  * </ol>
  */
 public final class WatchPromise {
@@ -49,6 +50,8 @@ public final class WatchPromise {
 
     private final Map<Integer, Watcher> watchers = new TreeMap<>();
     private final Map<String, Operation> writersByValue = new HashMap<>();
+    /** This holds the latest successful listing of each process. */
+    private final Map<Integer, Operation> listings = new HashMap<>();
     /** By key. */
     private final Map<String, List<Operation>> deletes = new HashMap<>();
     /** What happened where, as far as anybody was told or answered. */
@@ -90,10 +93,12 @@ public final class WatchPromise {
     /** All that one process was told, in order. */
     private static final class Watcher {
         private final long behind;
+        private final @Nullable Operation listing;
         private final List<Told> told = new ArrayList<>();
 
-        private Watcher(long behind) {
+        private Watcher(long behind, @Nullable Operation listing) {
             this.behind = behind;
+            this.listing = listing;
         }
 
         long upTo() {
@@ -148,6 +153,11 @@ public final class WatchPromise {
                 deletes.computeIfAbsent(String.valueOf(operation.key()), unused -> new ArrayList<>())
                         .add(operation);
             }
+            case PagePromise.PAGE -> {
+                if (operation.outcome() == Outcome.OK) {
+                    listings.put(operation.process(), operation);
+                }
+            }
             default -> {
                 // Nothing that a watch tells of.
             }
@@ -155,8 +165,8 @@ public final class WatchPromise {
     }
 
     private void watched(Operation operation) {
-        Watcher watcher =
-                watchers.computeIfAbsent(operation.process(), unused -> new Watcher(Timeliness.cursor(operation)));
+        Watcher watcher = watchers.computeIfAbsent(
+                operation.process(), process -> new Watcher(Timeliness.cursor(operation), listings.get(process)));
         if (operation.outcome() == Outcome.OK && operation.result() instanceof List<?> list) {
             for (Object one : list) {
                 if (one instanceof List<?> change && change.get(3) instanceof Long version) {
@@ -178,6 +188,7 @@ public final class WatchPromise {
                 || watchers.values().stream().anyMatch(this::isContradicted)
                 || areWritesContradicted()
                 || watchers.values().stream().anyMatch(this::hasMissed)
+                || watchers.values().stream().anyMatch(this::hasMissedSinceListing)
                 || watchers.values().stream().anyMatch(this::isDeletedTwice);
     }
 
@@ -353,6 +364,23 @@ public final class WatchPromise {
                     missed(watcher, delete.version(), "delete of " + delete.key(), delete);
                     return true;
                 }
+            }
+        }
+        return false;
+    }
+
+    /** A write that follows a listing without a higher version is in neither the listing nor the watch. */
+    private boolean hasMissedSinceListing(Watcher watcher) {
+        Operation listing = watcher.listing;
+        if (listing == null || listing.version() != watcher.behind || watcher.told.isEmpty()) {
+            return false;
+        }
+        for (Known one : known.headMap(new Place(watcher.behind + 1, "")).values()) {
+            Told change = one.change();
+            Operation write = change.kind().equals(PUT) ? writersByValue.get(String.valueOf(change.value())) : null;
+            if (write != null && write.invoked() > listing.completed()) {
+                missed(watcher, change.version(), change.text(), one.source());
+                return true;
             }
         }
         return false;

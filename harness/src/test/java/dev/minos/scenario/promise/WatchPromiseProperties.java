@@ -69,6 +69,32 @@ final class WatchPromiseProperties {
         assertEquals("violated", WatchPromise.judge(history.build()).word());
     }
 
+    @Example
+    void aWriteAfterAListingMustBeDeliveredWhateverItsVersion() {
+        assertEquals("linearizable", afterListing(3, false));
+        assertEquals("linearizable", afterListing(4, true));
+        assertEquals("violated", afterListing(4, false));
+        assertEquals("violated", afterListing(5, true));
+    }
+
+    /** A watcher lists the keys after the third write, or during the fourth, and starts at the listed version. */
+    private static String afterListing(int listed, boolean overlaps) {
+        HistoryBuilder history = History.builder();
+        List<Change> log = new ArrayList<>();
+        for (int i = 1; i <= 20; i++) {
+            history.invoke(1, "write", "w.1", "v" + i).version(i).ok(1);
+            log.add(new Change("w.1", "v" + i, i));
+            if (i == 3) {
+                history.invoke(50, PagePromise.PAGE, "w.");
+            }
+            if (i == (overlaps ? 4 : 3)) {
+                history.version(listed).ok(50);
+            }
+        }
+        watch(history, 50, listed, told(log.subList(listed, log.size())), new SplittableRandom(1));
+        return WatchPromise.judge(history.build()).word();
+    }
+
     /** Everything told is the log from there on, without a gap. */
     private static boolean isLogBehind(List<List<Object>> told, List<Change> log, int begin) {
         return begin + told.size() <= log.size() && told.equals(told(log.subList(begin, begin + told.size())));
