@@ -19,6 +19,9 @@ import net.jqwik.api.ShrinkingMode;
 final class ChanceProperties {
     private static final int FAILURES = 41;
 
+    /** The median of a smaller sample would miss its target by chance with some fresh seeds. */
+    private static final int SMALL_FAILURES = 301;
+
     /** A failure that needs some faults, and then shows with this chance in each round of them. */
     private static final class Simulation implements Trials {
         private static final Duration BUDGET = Duration.ofMinutes(2);
@@ -95,7 +98,7 @@ final class ChanceProperties {
     void oneFaultOfThreeIsEnough(@ForAll long seed) throws Exception {
         Random random = new Random(seed);
         List<Shrunk> all = new ArrayList<>();
-        for (int i = 0; i < FAILURES; i++) {
+        for (int i = 0; i < SMALL_FAILURES; i++) {
             all.add(shrink(3, 3, new Simulation(random, Set.of(fault(i % 3)), 0.6)));
         }
         assertTargets(all, 1);
