@@ -20,7 +20,7 @@ public interface SearchParameters {
         double COMBINATIONS_BESIDE_CHAINS = 0.1;
         double COMBINATIONS = 0.3;
         double CONTENTION_AT_PRIMARY = 0.4;
-        double CONTENTION = 0.14;
+        double CONTENTION = 0.18;
         double EXTREMES_BESIDE_CHAINS = 0.2;
         double EXTREMES = 0.42;
         double MOST_CONTENTION = 0.8;
