@@ -72,13 +72,15 @@ checkout() {
   if [[ -d $source/../shared ]]; then ln -s "$(cd "$source/../shared" && pwd)" "$work/shared"; fi
 }
 
-# Builds three releases from this repository's history. RollingUpgradeIT starts their nodes, and is skipped without them.
+# Builds four releases from this repository's history. RollingUpgradeIT starts their nodes, and is skipped without them.
 previous_releases() {
-  compat/build latest "$work/previous" && compat/build 0.1.0 "$work/format-1" && compat/build 0.2.0 "$work/format-2"
+  compat/build latest "$work/previous" && compat/build 0.1.0 "$work/format-1" &&
+    compat/build 0.2.0 "$work/format-2" && compat/build 0.4.0 "$work/format-3"
 }
 
 use_releases() {
   export MINOS_OLD_CLASSPATH="$work/previous/scenarios/target/lib/*"
+  export MINOS_FORMAT_3_CLASSPATH="$work/format-3/scenarios/target/lib/*"
   export MINOS_FORMAT_2_CLASSPATH="$work/format-2/scenarios/target/lib/*"
   export MINOS_FORMAT_1_CLASSPATH="$work/format-1/scenarios/target/lib/*"
 }

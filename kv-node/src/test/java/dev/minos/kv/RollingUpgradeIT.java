@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Upgrades from the previous release, and from the last ones with formats 1 and 2. {@code compat/build} builds them. */
+/** Upgrades from the previous release, and from the last ones with formats 1 to 3. {@code compat/build} builds them. */
 @Execution(ExecutionMode.CONCURRENT)
 final class RollingUpgradeIT {
     @TempDir
@@ -35,7 +35,16 @@ final class RollingUpgradeIT {
     @Test
     @TakesLong
     void aClusterOfThePreviousReleaseKeepsItsWritesAndItsIdentity() throws Exception {
-        String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
+        upgradeWithSharedEntries(build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release"));
+    }
+
+    @Test
+    @TakesLong
+    void format4BeginsWithTheLastMemberOfFormat3AndNoWriteIsLost() throws Exception {
+        upgradeWithSharedEntries(format3());
+    }
+
+    private void upgradeWithSharedEntries(String previous) throws Exception {
         ExecutorService writers = Executors.newCachedThreadPool();
         AtomicBoolean isDone = new AtomicBoolean();
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
@@ -92,7 +101,7 @@ final class RollingUpgradeIT {
     @Test
     @TakesLong
     void aMoveDuringTheUpgradeIsRecordedOnceTheLeaderIsUpgraded() throws Exception {
-        String previous = build("minos.old.classpath", "MINOS_OLD_CLASSPATH", "the previous release");
+        String previous = format3();
         try (TestCluster cluster = TestCluster.prepare(directory, 3)) {
             cluster.ids().forEach(id -> cluster.node(id).runBuild(previous));
             cluster.launchAlone("n1");
@@ -358,6 +367,10 @@ final class RollingUpgradeIT {
         String classPath = System.getProperty(property, Objects.requireNonNullElse(System.getenv(variable), ""));
         assumeTrue(!classPath.isBlank(), "set " + variable + " or -D" + property + " to the jars of " + release);
         return classPath;
+    }
+
+    private static String format3() {
+        return build("minos.format3.classpath", "MINOS_FORMAT_3_CLASSPATH", "release 0.4.0");
     }
 
     private static String format2() {
