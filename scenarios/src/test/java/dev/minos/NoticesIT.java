@@ -27,10 +27,14 @@ final class NoticesIT {
     private static Set<String> brought() throws IOException {
         try (Stream<Path> jars = Files.list(LIBRARIES)) {
             return jars.map(jar -> jar.getFileName().toString())
-                    .filter(jar -> !jar.contains("-SNAPSHOT"))
                     .map(jar -> jar.replaceFirst("-\\d.*", ""))
+                    .filter(name -> !isModule(name))
                     .collect(Collectors.toCollection(TreeSet::new));
         }
+    }
+
+    private static boolean isModule(String name) {
+        return Files.exists(Path.of("..", name, "pom.xml"));
     }
 
     /** The names in front of a licence: lines of the table, from its head to the next empty line. */
