@@ -190,12 +190,14 @@ def main() -> None:
     minos = str(tree / "minos")
     with tempfile.TemporaryDirectory() as work:
         os.chdir(work)
+        # The first start makes the class archives, which must not delay the node.
+        offered = list(commands(minos))
         routes = record_node(minos)
         record_runs(minos, "POST /txn" in routes)
         record_search(minos)
         target.mkdir(exist_ok=True)
         pack(target / "stored.zip", [Path(work), tree, HERE.parent, Path.home()])
-        (target / "interface.txt").write_text("\n".join([*commands(minos), *routes]) + "\n")
+        (target / "interface.txt").write_text("\n".join([*offered, *routes]) + "\n")
 
 
 if __name__ == "__main__":
