@@ -27,8 +27,8 @@ SEEDS = [101, 102, 103]
 SEED_STEP = 1000
 # Elections depend on chance, so a written scenario may need several runs.
 SCENARIO_RUNS = 5
-# Findings with these words are real bugs, which docs/findings describes.
-WRITTEN_UP = ("panic: failed to find local ID", "panic: runtime error: invalid memory address")
+# A store's findings with these words are real bugs, which docs/findings describes. The last two are lines of one panic.
+WRITTEN_UP = {"etcd": ("failed to find local ID", "runtime error: invalid memory address", "[signal SIGSEGV")}
 
 # A query is answered by the Java class TrialQueries.
 Query = Callable[..., Any]
@@ -148,7 +148,8 @@ def fails(record: Record) -> bool:
     found, untested = record["found"], not record["episodes"]["passed"]
     if record["part"] in ("ALARMS", "CONTROLS"):
         untested = untested or not trials.has_verdict(record)
-        return untested or any(all(words not in each["description"] for words in WRITTEN_UP) for each in found)
+        known = WRITTEN_UP.get(record.get("subject", ""), ())
+        return untested or any(all(words not in each["description"] for words in known) for each in found)
     return not found and (untested or record["part"] == "SCENARIOS")
 
 
