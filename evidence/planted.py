@@ -28,7 +28,9 @@ SEED_STEP = 1000
 # Elections depend on chance, so a written scenario may need several runs.
 SCENARIO_RUNS = 5
 # A store's findings with these words are real bugs, which docs/findings describes. The last two are lines of one panic.
-WRITTEN_UP = {"etcd": ("failed to find local ID", "runtime error: invalid memory address", "[signal SIGSEGV")}
+WRITTEN_UP = {
+    "etcd": ("panic: failed to find local ID", "panic: runtime error: invalid memory address", "[signal SIGSEGV"),
+}
 
 # A query is answered by the Java class TrialQueries.
 Query = Callable[..., Any]
