@@ -27,9 +27,12 @@ SEEDS = [101, 102, 103]
 SEED_STEP = 1000
 # Elections depend on chance, so a written scenario may need several runs.
 SCENARIO_RUNS = 5
-# A store's findings with these words are real bugs, which docs/findings describes. The last two are lines of one panic.
+# These are real bugs, which docs/findings describes. Each has a pattern for a finding and a text in a node's log.
 WRITTEN_UP = {
-    "etcd": ("panic: failed to find local ID", "panic: runtime error: invalid memory address", "[signal SIGSEGV"),
+    "etcd": [
+        ("panic: failed to find local ID", b"failed to find local ID"),
+        (r"panic: runtime error: invalid memory address|\[signal SIGSEGV", b"failed to defragment"),
+    ],
 }
 
 # A query is answered by the Java class TrialQueries.
@@ -61,6 +64,8 @@ class Attempt:
 
     def add(self, run: Path, finding: Record) -> bool:
         counts = self.subject.explains(run, self.trial.home, lambda: list(self.ask("findings", run)))
+        if is_written_up(self.subject.name, finding["description"], run):
+            finding["published"] = True
         (self.trial.found if counts else self.trial.unrelated).append(finding)
         return counts
 
@@ -145,13 +150,17 @@ def measure(part: str, subject: Subject, seed: int, options: argparse.Namespace,
     return record
 
 
+def is_written_up(store: str, description: str, run: Path) -> bool:
+    return any(re.search(pattern, description) and cause in log.read_bytes()
+               for pattern, cause in WRITTEN_UP.get(store, []) for log in run.glob("nodes/*/*.log"))
+
+
 def fails(record: Record) -> bool:
     """Tells whether a trial shows a fault of Minos or of a written scenario, whatever the other trials show."""
     found, untested = record["found"], not record["episodes"]["passed"]
     if record["part"] in ("ALARMS", "CONTROLS"):
         untested = untested or not trials.has_verdict(record)
-        known = WRITTEN_UP.get(record.get("subject", ""), ())
-        return untested or any(all(words not in each["description"] for words in known) for each in found)
+        return untested or not all(each.get("published") for each in found)
     return not found and (untested or record["part"] == "SCENARIOS")
 
 

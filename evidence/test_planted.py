@@ -7,7 +7,7 @@ from io import StringIO
 from pathlib import Path
 
 import trials
-from planted import exit_code, measure, parse
+from planted import exit_code, is_written_up, measure, parse
 from subjects import Subject
 
 MISTAKE = Subject("snapshot-merged", store="raft")
@@ -42,16 +42,23 @@ class PlantedTest(unittest.TestCase):
 
     def test_false_alarms_untested_stores_and_many_misses_fail(self) -> None:
         hit, miss = record("PLANTED", 0, "loss"), record("PLANTED", 5)
-        known = record("ALARMS", 5, "panic: failed to find local ID") | {"subject": "etcd"}
+        known = record("ALARMS", 5, "panic: failed to find local ID")
+        known["found"][0]["published"] = True
         self.assertEqual(0, exit_code([*[hit] * 9, miss, known, record("BENCHMARK", 5)]))
         self.assertEqual(1, exit_code([*[hit] * 8, miss]))
         for bad in record("ALARMS", 5, "loss"), record("CONTROLS", 0), record("SCENARIOS", 5), record("REAL", 0):
             self.assertEqual(1, exit_code([bad]), bad)
 
-    def test_a_published_crash_is_no_false_alarm_only_in_its_own_store(self) -> None:
-        crash = record("ALARMS", 5, "a node logs a crash: [signal SIGSEGV: segmentation violation code=# addr=# pc=#]")
-        self.assertEqual(0, exit_code([crash | {"subject": "etcd"}]))
-        self.assertEqual(1, exit_code([crash | {"subject": "minos"}]))
+    def test_a_published_crash_is_no_false_alarm_only_in_its_own_store_and_after_its_cause(self) -> None:
+        crash = "a node logs a crash: [signal SIGSEGV: segmentation violation code=# addr=# pc=#]"
+        log = self.home / "nodes/n1/node.log"
+        log.parent.mkdir(parents=True)
+        log.write_text("finished defragmenting\n")
+        self.assertFalse(is_written_up("etcd", crash, self.home))
+        log.write_text("failed to defragment the storage backend\n")
+        self.assertTrue(is_written_up("etcd", crash, self.home))
+        self.assertFalse(is_written_up("etcd", "writes are lost", self.home))
+        self.assertFalse(is_written_up("minos", crash, self.home))
 
     def test_a_finding_after_the_limit_is_a_miss_but_still_a_false_alarm(self) -> None:
         for part in "PLANTED", "ALARMS":
