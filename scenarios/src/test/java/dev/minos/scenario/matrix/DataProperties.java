@@ -82,10 +82,12 @@ final class DataProperties {
         } catch (IOException e) {
             return large == Large.REFUSED && e.toString().endsWith("Lower 'value-size'.") ? "" : e.toString();
         }
+        // A set that has outgrown its size has no padding, so the verdict quotes the garbled element instead.
+        boolean namesDamage = result.sentence().contains(ValueSize.DAMAGED)
+                || result.sentence().matches("(?s).*\0[^\"]*\", which was never added.*");
         boolean isRight = large == Large.KEPT
                 ? result.conclusion() == Conclusion.EXPECTED
-                : result.conclusion() == Conclusion.VIOLATED
-                        && result.sentence().contains(ValueSize.DAMAGED);
+                : result.conclusion() == Conclusion.VIOLATED && namesDamage;
         return isRight ? "" : scenario.workload().kind() + " " + large + ": " + result.sentence();
     }
 
