@@ -27,7 +27,7 @@ step() {
     say "$name" "$result ($((SECONDS - started)) s)"
   else
     say "$name" "FAILED: exit code $code, expected $expected ($((SECONDS - started)) s)"
-    grep -E -A 12 '<<< (FAILURE|ERROR)!$' "$log" | head -n 150
+    grep -aE -A 12 '<<< (FAILURE|ERROR)!$' "$log" | head -n 150
     tail -n 60 "$log"
     failed=1
   fi
@@ -93,7 +93,7 @@ shared() {
 
 # All modules' tests in one line. LOG
 tests_counted() {
-  grep -oE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$1" |
+  grep -aoE 'Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$' "$1" |
     tr -c '0-9\n' ' ' | awk '{ run += $1; failed += $2 + $3; skipped += $4 }
       END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }'
 }
@@ -123,7 +123,7 @@ nothing_left() {
 }
 
 # Prints the lines of the last step's output that match. PATTERN
-show() { grep -E "$1" "$log" | cut -c1-200; }
+show() { grep -aE "$1" "$log" | cut -c1-200; }
 
 # Installs, and changes into a fresh clone.
 prepare() {
