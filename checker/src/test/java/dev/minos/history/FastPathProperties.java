@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -38,6 +39,38 @@ class FastPathProperties {
                 general,
                 read(file, format, keys, new BlockOptions(blockBytes, true)),
                 () -> new String(file, StandardCharsets.UTF_8));
+    }
+
+    @Example
+    void aRepeatedKeyMeansTheSameToTheScanners() throws IOException {
+        List<String> errors = List.of(":error 1", ":error nil", ":err 2", ":err 3", ":err nil");
+        for (String first : errors) {
+            for (String second : errors) {
+                for (String third : errors) {
+                    assertScannedAlike(String.join(", ", first, second, third));
+                }
+            }
+        }
+        assertScannedAlike(":token 1, :fence 2, :token 3");
+    }
+
+    private static void assertScannedAlike(String fields) throws IOException {
+        String edn = """
+                {:process 0, :type "invoke", :f "read", :key "k"}
+                {:process 0, :type "fail", :f "read", :key "k", %s}
+                """.formatted(fields).repeat(3);
+        String lines = edn.replaceAll(":(\\w+)", "\"$1\":").replace("nil", "null");
+        String array = "[" + lines.strip().replace("\n", ",\n") + "]";
+        Map<Format, String> texts = Map.of(Format.JEPSEN_EDN, edn, Format.JSONL, lines, Format.JSON, array);
+        for (var text : texts.entrySet()) {
+            byte[] file = text.getValue().getBytes(StandardCharsets.UTF_8);
+            List<Object> general = read(file, text.getKey(), ReadOptions.Keys.NONE, GENERAL);
+            assertTrue(general.size() > 1, general::toString);
+            assertEquals(
+                    general,
+                    read(file, text.getKey(), ReadOptions.Keys.NONE, new BlockOptions(1 << 14, true)),
+                    text.getValue());
+        }
     }
 
     @Example

@@ -3,6 +3,8 @@ package dev.minos.history.internal.format;
 import dev.minos.history.internal.block.Block;
 import dev.minos.history.internal.block.ByteSearch;
 import dev.minos.history.internal.edn.EdnScanner;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
     record Scanned(JepsenEvents.Raw raw, int lineEndsBefore, int lineEndsWithin) {}
 
     private final EdnScanner edn = new EdnScanner();
+    private final List<String> otherFields = new ArrayList<>();
 
     @Override
     public void scan(byte[] bytes, int length, Block<Scanned> found) {
@@ -36,6 +39,7 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
         edn.skipBracket();
         int before = edn.lineEnds();
         JepsenEvents.Raw raw = new JepsenEvents.Raw(0);
+        otherFields.clear();
         int next = edn.skipToForm();
         for (; next == ':'; next = edn.skipToForm()) {
             if (!field(edn.keyword().name(), raw)) {
@@ -81,7 +85,8 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
                 yield raw.value != EdnScanner.UNUSUAL;
             }
             case "mode", "node" -> put(field, edn.name(), raw);
-            default -> put(field, edn.form(), raw);
+            // Some of these are merged with an earlier value, whereas the general path keeps only a key's last one.
+            default -> !otherFields.contains(field) && otherFields.add(field) && put(field, edn.form(), raw);
         };
     }
 

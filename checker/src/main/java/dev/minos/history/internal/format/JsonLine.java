@@ -156,7 +156,7 @@ final class JsonLine {
         }
     }
 
-    /** The field whose name stands here; negative if that is not a plain string. */
+    /** The field whose name stands here; negative if that is not a plain string, or an alias of an earlier field. */
     private int fieldName() {
         if (at == end || buffer[at] != '"') {
             return -1;
@@ -174,10 +174,9 @@ final class JsonLine {
         }
         int close = ByteSearch.endOfPlainText(buffer, from, end);
         at = close + 1;
-        if ((int) word == ERR) {
-            return kinds[ERROR] <= NULL ? ERROR : IGNORED;
-        }
-        return close == end || buffer[close] != '"' || word == SEEK ? -1 : (int) word == FENCE ? TOKEN : IGNORED;
+        int field = (int) word == ERR ? ERROR : (int) word == FENCE ? TOKEN : IGNORED;
+        boolean isRepeated = field != IGNORED && kinds[field] != ABSENT;
+        return close == end || buffer[close] != '"' || word == SEEK || isRepeated ? -1 : field;
     }
 
     private static long word(String text) {
