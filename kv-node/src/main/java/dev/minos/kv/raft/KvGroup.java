@@ -29,11 +29,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
@@ -80,6 +82,7 @@ public final class KvGroup {
     private final ReadIndex index;
     private final LeaderLease lease;
     private final AtomicLong silentTerm;
+    private final AtomicReference<@Nullable Long> heardNanos;
     private final Delays delays;
     private final ProgressMonitor progress;
     final PeerAddresses addresses;
@@ -116,6 +119,7 @@ public final class KvGroup {
         this.submission = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.index = transport.reads();
         this.silentTerm = transport.silentTerm();
+        this.heardNanos = transport.heardNanos();
         this.addresses = joins.addresses();
         this.identity = joins.identity();
         this.delays = new Delays(division.getId().toString(), settings.electionMax(), transport.strain());
@@ -323,6 +327,18 @@ public final class KvGroup {
     /** This replica has applied everything that it knew to be committed this long ago. */
     public Duration lag() {
         return progress.lag();
+    }
+
+    /**
+     * Returns the time since this node heard from a leader, or since its own last lease began. It is zero while the node
+     * leads, and empty if neither has happened since its start.
+     */
+    public Optional<Duration> sinceLeaderContact() {
+        return leads()
+                ? Optional.of(Duration.ZERO)
+                : Stream.concat(Stream.ofNullable(heardNanos.get()), Stream.ofNullable(lease.startNanos()))
+                        .map(nanos -> Duration.ofNanos(System.nanoTime() - nanos))
+                        .min(Comparator.naturalOrder());
     }
 
     /** A cluster that need not wait for an upgrade commits its identity first, so that every command works at once. */

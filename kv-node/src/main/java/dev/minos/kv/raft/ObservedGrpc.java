@@ -8,6 +8,7 @@ import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.BacklogCheck;
 import dev.minos.kv.raft.internal.transport.BeforeSnapshots;
 import dev.minos.kv.raft.internal.transport.FlushBeforeAck;
+import dev.minos.kv.raft.internal.transport.LeaderRequests;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.raft.internal.transport.RecipientCheck;
@@ -51,6 +52,7 @@ public final class ObservedGrpc implements RpcType {
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
                     .intercept(new Strain.Marking(observers))
                     .intercept(new FlushBeforeAck(observers::log))
+                    .intercept(new LeaderRequests(observers))
                     .intercept(new BacklogCheck(observers))
                     .intercept(observers.abstention())
                     .intercept(new RecipientCheck(observers::self));

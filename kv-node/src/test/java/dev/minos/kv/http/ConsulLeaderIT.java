@@ -21,6 +21,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consul's API while the leader lags or is gone. Each test has its own cluster. */
 final class ConsulLeaderIT {
@@ -92,15 +94,23 @@ final class ConsulLeaderIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @TakesLong
-    void aNodeThatIsCutOffEndsItsQueriesAndSaysHowOldItsStateIs(@TempDir Path directory) throws Exception {
+    void aNodeThatIsCutOffEndsItsQueriesAndSaysHowOldItsStateIs(boolean hasLed, @TempDir Path directory)
+            throws Exception {
+        long began = System.nanoTime();
         try (TestCluster two = TestCluster.embedded(directory, 2, "--election-timeout", "2s..4s")) {
             two.put("k", "1");
-            String left = two.follower();
+            String left = hasLed ? two.leader() : two.follower();
             two.awaitStale(left, "k", "1");
+            long written = System.nanoTime();
+            two.await("a heartbeat to count as contact", () -> {
+                long idle = Duration.ofNanos(System.nanoTime() - written).toMillis();
+                return lastContact(two.get(left, "/v1/kv/k?stale")) < idle - 1_000;
+            });
             try (Socket waiting = ask(two.uri(left, "/"), "kv/k?index=999999")) {
-                two.stop(two.leader());
+                two.stop(two.allBut(left));
                 long stopped = System.nanoTime();
 
                 assertTrue(response(waiting).startsWith("HTTP/1.1 500"));
@@ -108,13 +118,16 @@ final class ConsulLeaderIT {
                     long millis = Duration.ofNanos(System.nanoTime() - stopped).toMillis();
                     HttpResponse<String> stale = two.get(left, "/v1/kv/k?stale&index=999999&wait=200ms");
                     assertEquals(List.of("false"), stale.headers().allValues("X-Consul-KnownLeader"));
-                    long reported = stale.headers()
-                            .firstValueAsLong("X-Consul-LastContact")
-                            .orElseThrow();
+                    long reported = lastContact(stale);
                     assertTrue(
-                            reported >= millis, reported + " ms reported, " + millis + " ms after the leader stopped");
+                            reported >= millis, reported + " ms reported, " + millis + " ms after the other stopped");
+                    assertTrue(reported <= (System.nanoTime() - began) / 1_000_000, reported + " ms reported");
                 }
             }
         }
+    }
+
+    private static long lastContact(HttpResponse<String> response) {
+        return response.headers().firstValueAsLong("X-Consul-LastContact").orElseThrow();
     }
 }

@@ -57,7 +57,6 @@ final class Queries implements AutoCloseable {
     private final Executor scans = ReadThreads.pool("minos-query-scans", 2);
 
     private final List<Dispatcher> dispatchers;
-    private final List<LastContact> lastContacts;
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     /**
      * Hashes of the keys whose blocking queries ended because this node is cut off. Reads of them are not held: a lock holder
@@ -76,13 +75,11 @@ final class Queries implements AutoCloseable {
         this.dispatchers = raft.groups().stream()
                 .map(group -> new Dispatcher(group, dispatching))
                 .toList();
-        this.lastContacts = raft.groups().stream().map(LastContact::new).toList();
         LeaderContact contact = new LeaderContact(
                 () -> raft.groups().stream().allMatch(group -> group.leader() != null), System::nanoTime);
         this.upkeep = new Chore("minos-blocking-queries", Duration.ofSeconds(1)) {
             @Override
             protected void look() {
-                lastContacts.forEach(LastContact::millis);
                 boolean isCutOff = contact.isLost();
                 if (!isCutOff) {
                     interruptedKeys.clear();
@@ -215,7 +212,7 @@ final class Queries implements AutoCloseable {
         replies.mark(exchange, group, group.appliedIndex());
         exchange.getResponseHeaders()
                 .put(KNOWN_LEADER, String.valueOf(group.leader() != null))
-                .put(LAST_CONTACT, lastContacts.get(group.number()).millis());
+                .put(LAST_CONTACT, LastContact.millis(group));
     }
 
     void failed(HttpServerExchange exchange, KvGroup group, Throwable failure) {

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the staleness of a leader's local reads. The lease runs from the latest moment such that a quorum has
@@ -25,6 +26,8 @@ public final class LeaderLease {
     private final LongSupplier nanoTime;
     /** Any value that was ever computed is safe, so threads may overwrite each other's. */
     private volatile long endNanos;
+
+    private volatile @Nullable Long startNanos;
 
     /** @param completesQuorum whether these followers and this node are a quorum of the current members */
     public LeaderLease(
@@ -57,8 +60,14 @@ public final class LeaderLease {
             followers.add(newestFirst.get(i).getKey());
             start = newestFirst.get(i).getValue();
         }
+        startNanos = start;
         endNanos = start + lengthNanos;
         return true;
+    }
+
+    /** Returns when the last lease began, or null if this node has had none. */
+    public @Nullable Long startNanos() {
+        return startNanos;
     }
 
     /** The followers that have acknowledged a request which is younger than the lease. */

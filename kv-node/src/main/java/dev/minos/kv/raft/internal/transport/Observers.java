@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -74,6 +75,7 @@ public final class Observers {
      * @param overtaken is told of snapshots that were received
      * @param turn see {@link SerializingInterceptor}
      * @param silentTerm in which this leader sends no more entries or heartbeats, so that the others replace it
+     * @param heardNanos when a leader's entries or heartbeat last arrived; null if none have
      */
     public record Group(
             ReadIndex reads,
@@ -83,7 +85,8 @@ public final class Observers {
             Appenders joining,
             Strain strain,
             Backlog backlog,
-            AtomicLong silentTerm) {
+            AtomicLong silentTerm,
+            AtomicReference<@Nullable Long> heardNanos) {
         Group() {
             this(
                     new ReadIndex(),
@@ -93,7 +96,8 @@ public final class Observers {
                     new Appenders(),
                     new Strain(),
                     new Backlog(),
-                    new AtomicLong(-1));
+                    new AtomicLong(-1),
+                    new AtomicReference<@Nullable Long>());
         }
     }
 
@@ -137,6 +141,17 @@ public final class Observers {
             return of(id).backlog().isFull(division(id).getInfo().getLastAppliedIndex(), committed);
         } catch (IllegalStateException e) {
             return false;
+        }
+    }
+
+    /** The request of a leader that is known to be deposed does not count. */
+    void heardLeader(RaftGroupId id, long term) {
+        try {
+            if (term >= division(id).getInfo().getCurrentTerm()) {
+                of(id).heardNanos().set(System.nanoTime());
+            }
+        } catch (IllegalStateException e) {
+            // This server does not take part in the group, so Ratis refuses the request.
         }
     }
 
