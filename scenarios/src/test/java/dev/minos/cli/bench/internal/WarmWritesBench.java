@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,7 +61,7 @@ public final class WarmWritesBench {
         }
     }
 
-    private static BenchCluster cluster(String store, Path directory) throws IOException {
+    private static BenchCluster cluster(String store, Path directory) throws IOException, InterruptedException {
         return switch (store) {
             case "etcd" -> new EtcdCluster(NODES, directory, VALUE);
             case "consul" -> new ConsulCluster(NODES, directory);
@@ -112,13 +113,22 @@ public final class WarmWritesBench {
     private static final class Build extends MinosCluster {
         private final String name;
 
-        Build(String name, Path directory) throws IOException {
-            super(
-                    NODES,
-                    directory,
-                    VALUE,
-                    List.of(Path.of(name.split(",")[0]).toAbsolutePath().toString(), "node"));
+        Build(String name, Path directory) throws IOException, InterruptedException {
+            super(NODES, directory, VALUE, List.of(launcher(name), "node"));
             this.name = name;
+            // A build's first start makes its class archives, for longer than a cluster waits for its nodes.
+            Process first = new ProcessBuilder(launcher(name), "list")
+                    .inheritIO()
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (!first.waitFor(10, TimeUnit.MINUTES) || first.exitValue() != 0) {
+                first.destroy();
+                throw new IOException(launcher(name) + " does not start.");
+            }
+        }
+
+        private static String launcher(String name) {
+            return Path.of(name.split(",")[0]).toAbsolutePath().toString();
         }
 
         @Override
