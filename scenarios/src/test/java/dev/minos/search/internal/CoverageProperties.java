@@ -223,6 +223,15 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
+    void aHeavyStoreGetsOneLagInItsFirstMinute(@ForAll long seed) throws IOException {
+        assertEquals(
+                1,
+                minutes(1, SimulatedStore.HEAVY_RAFT, seed).stream()
+                        .filter(ran -> ran.episode().author() instanceof Lag)
+                        .count());
+    }
+
+    @Property(tries = 2)
     void aNodeIsSoonAwayForLongerThanAClaimedStalenessBound(@ForAll long seed) throws IOException {
         assertTrue(search(SimulatedStore.HEAVY_RAFT, seed, all -> all.size() == 6).stream()
                 .filter(ran -> ran.episode().isProbe())

@@ -45,7 +45,10 @@ public final class Lag implements Strategy {
                 && context.repertoire().promises().tolerates() != 0
                 && (isEnough || (!isHopeless && !awaitsResult));
         boolean hasUntried = !isEnough || (crashes < EARLY_CRASHES && canCrash(context));
-        double early = Share.LAG_UNTRIED * (2 - context.profile().ease());
+        double ease = context.profile().ease();
+        // A store that restarts slowly gets few episodes, and the other strategies seldom make it send a snapshot.
+        double first = Math.min(Share.MOST_FIRST_LAG, Share.LAG_UNTRIED / ease);
+        double early = writes == 0 ? first : Share.LAG_UNTRIED * (2 - ease);
         return !mayWork ? 0 : hasUntried ? early : Share.LAG;
     }
 

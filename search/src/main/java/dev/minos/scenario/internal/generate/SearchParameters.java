@@ -27,6 +27,7 @@ public interface SearchParameters {
         double CONTENTION_GROWTH = 1.3;
         double LAG_UNTRIED = 0.2;
         double LAG = 0.02;
+        double MOST_FIRST_LAG = 1.5;
         double OPERATIONS_UNTRIED = 0.2;
         double OPERATIONS_BESIDE_CHAINS = 0.07;
         double OPERATIONS = 0.15;

@@ -118,7 +118,11 @@ final class StrategiesTest {
     @Test
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
         assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
-        assertEquals(List.of(1200, 6000), lags(untried(new Lag(), DISKS, HEAVY, receipt("n3"))));
+        // Only the first lag of a heavy store has the largest share.
+        Lag heavy = new Lag();
+        assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
     }
 
