@@ -44,8 +44,10 @@ final class ExitVerdictIT {
     void aFaultExcusesOnlyWhatItCanHaveCaused(
             String when, String how, String faults, String quiet, int code, String text) throws Exception {
         assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
-        Path scenario =
-                Files.writeString(directory.resolve("exits.yaml"), """
+        // By default, a node that never returns misses the bounds of liveness and recovery in the same second.
+        String liveness = how.equals("hang") ? "recover-within: 30s" : "";
+        Path scenario = Files.writeString(
+                directory.resolve("exits.yaml"), """
                 name: exits
                 description: A few faults of one node.
                 nodes: 1
@@ -54,7 +56,8 @@ final class ExitVerdictIT {
                 plan: ['0s +500ms %s']
                 quiet: %s
                 expect: {consistent: linearizable}
-                """.formatted(faults.replace("; ", "', '"), quiet));
+                %s
+                """.formatted(faults.replace("; ", "', '"), quiet, liveness));
         expect(code, text, "run", "" + scenario, "--system=" + system(when, how), "--out=" + directory.resolve("runs"));
     }
 

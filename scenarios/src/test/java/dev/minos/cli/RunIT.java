@@ -91,7 +91,7 @@ final class RunIT {
             time: %s
             schedule:
               - {wait: 1s, until: {writes: 30, within: 30s}}
-              - {fault: isolate leader, for: 4s}
+              - {fault: isolate leader, for: 4s, until: {writes: 10, within: 30s}}
             quiet: 1s
             stop-at-violation: [default, consistent]
             expect: {consistent: linearizable, default: violation}
