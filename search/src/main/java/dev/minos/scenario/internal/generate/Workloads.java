@@ -90,8 +90,15 @@ public final class Workloads {
     /** Slows built-in workloads that run at once down to about so many requests per second. */
     public static List<Scenario> within(int rate, List<Scenario> parts) {
         double offered = parts.stream().mapToInt(Workloads::rate).sum();
+        int idle = parts.stream()
+                .flatMap(part -> part.workload().groups().stream().filter(group -> isIdle(group, part.nodes())))
+                .mapToInt(group -> group.clients() * group.rate())
+                .sum();
+        // Idle groups keep their rate, so the others share the rest, but at least half.
+        int kept = Math.min(idle, rate / 2);
+        double factor = (rate - kept) / (offered - kept);
         return parts.stream()
-                .map(part -> offered > rate && mayVary(part) ? scaled(part, rate / offered) : part)
+                .map(part -> offered > rate && mayVary(part) ? scaled(part, factor) : part)
                 .toList();
     }
 
