@@ -223,12 +223,14 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
-    void aHeavyStoreGetsOneLagInItsFirstMinute(@ForAll long seed) throws IOException {
-        assertEquals(
-                1,
-                minutes(1, SimulatedStore.HEAVY_RAFT, seed).stream()
-                        .filter(ran -> ran.episode().author() instanceof Lag)
-                        .count());
+    void aHeavyStoreGetsALagAsSoonAsItsSettingsAreVaried(@ForAll long seed) throws IOException {
+        Ran first = minutes(2, SimulatedStore.HEAVY_RAFT, seed).stream()
+                .filter(ran -> !ran.isSingle())
+                .filter(ran -> !ran.episode().fitted().nodeOptions().isEmpty())
+                .findFirst()
+                .orElseThrow();
+
+        assertTrue(first.episode().author() instanceof Lag, first::toString);
     }
 
     @Property(tries = 2)
