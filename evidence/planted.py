@@ -27,7 +27,7 @@ SEEDS = [101, 102, 103]
 SEED_STEP = 1000
 # Elections depend on chance, so a written scenario may need several runs.
 SCENARIO_RUNS = 5
-# These are real bugs, which docs/findings describes. Each has a pattern for a finding and a text in a node's log.
+# Each published bug of a store, from docs/findings, has a pattern for a finding and a text in a node's log.
 WRITTEN_UP = {
     "etcd": [
         ("panic: failed to find local ID", b"failed to find local ID"),

@@ -120,6 +120,7 @@ final class StrategiesTest {
         assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
         // Only the first lag of a heavy store has the largest share.
         Lag heavy = new Lag();
+        assertTrue(heavy.share(generator.context(DISKS, HEAVY)) > SearchParameters.Share.CHAINS);
         assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
