@@ -118,13 +118,19 @@ final class StrategiesTest {
     @Test
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
         assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
-        // Only the first lag of a heavy store has the largest share.
+        // Only the first lag of a heavy store has a raised share.
         Lag heavy = new Lag();
-        assertTrue(heavy.share(generator.context(DISKS, HEAVY)) > SearchParameters.Share.CHAINS);
         assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
+    }
+
+    @Test
+    void theFirstLagGoesBeforeChainsOnlyIfRestartsAreSlow() {
+        StoreProfile slow = StoreProfile.assumed(1_000, 2_500, 1_000);
+        assertTrue(new Lag().share(generator.context(DISKS, slow)) > SearchParameters.Share.CHAINS);
+        assertTrue(new Lag().share(generator.context(DISKS, LIGHT)) < SearchParameters.Share.CHAINS);
     }
 
     @Test
