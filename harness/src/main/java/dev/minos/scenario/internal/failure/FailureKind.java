@@ -35,12 +35,20 @@ import org.jspecify.annotations.Nullable;
  * @param key the same for failures of one kind, in any process; one line. Journals store it
  * @param description one line for the user. It may contain text from a node's log
  * @param mode the violated read mode or guarantee; null for other failures
+ * @param releasedKeys the keys that 0.5.0 gave this failure, if they differ. Users' files of known findings have them
+ * @param trace the log of a crash, with the lines before it; empty for other failures
  */
 public record FailureKind(
         Category category,
         String key,
         String description,
-        @Nullable String mode) {
+        @Nullable String mode,
+        List<String> releasedKeys,
+        List<String> trace) {
+
+    public FailureKind(Category category, String key, String description, @Nullable String mode) {
+        this(category, key, description, mode, List.of(), List.of());
+    }
     /** First what clients see. The rest go from cause to consequence: a node logs a crash, exits, and stays away. */
     public enum Category {
         LOST_WRITES,
