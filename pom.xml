@@ -356,6 +356,15 @@
       <activation><property><name>minos.long</name><value>true</value></property></activation>
       <properties><excludedGroups/><test.verifier/></properties>
     </profile>
+    <!-- For .ci/test. It compiles only the changed files, and so misses the users of a changed constant or signature. Its own
+         directory keeps such classes out of every other build. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+      </properties>
+      <build><directory>${project.basedir}/target/quick</directory></build>
+    </profile>
     <!-- `mvn -N -Pknossos` copies Knossos to where ./minos finds it. Without -N, the modules would inherit these dependencies. -->
     <profile>
       <id>knossos</id>

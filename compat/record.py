@@ -190,7 +190,7 @@ def main() -> None:
     minos = str(tree / "minos")
     with tempfile.TemporaryDirectory() as work:
         os.chdir(work)
-        # The first start makes the class archives, which must not delay the node.
+        # The first start may build, or make class archives, which must not delay the node.
         offered = list(commands(minos))
         routes = record_node(minos)
         record_runs(minos, "POST /txn" in routes)

@@ -65,8 +65,8 @@ def freeze(commit: str, work: Path) -> Path:
         output("git", "clone", "--quiet", "--no-checkout", ".", str(build))
         output("git", "-C", str(build), "checkout", "--quiet", commit)
         subprocess.run("mvn -B -q -T 2 -DskipTests -pl planted-bugs -am package".split(), cwd=build, check=True)
-        # The first start makes the class archives, for longer than a benchmark waits for its nodes.
-        output(str(build / "minos"), "list")
+        # Makes the class archives, so that no trial spends its time on them.
+        output(str(build / "minos"), "warm-up")
         (work / "built").touch()
     return build
 

@@ -4,7 +4,7 @@
 #   MINOS_JAVA_OPTS  more options for the JVM of the command
 #   MINOS_CLASSPATH  more classes: your own system or workload
 #
-# Set $home to the directory of the tree or distribution. Call find_java, configure, optionally make_short_archive and
+# Set $home to the directory of the tree or distribution. Call find_java, configure, optionally choose_archives and
 # make_archives, and then launch. All of it must work with macOS' Bash 3.2 and BSD tools; see LauncherIT.
 
 ((BASH_VERSINFO[0] > 4)) || set +u # before 4.4, an empty array counts as unset
@@ -114,7 +114,7 @@ make_short_archive() {
 }
 
 # The archives of the other commands and of nodes.
-make_archives() {
+make_cluster_archives() {
   local log=$archives/archive.log minos=("${common[@]}" "${native[@]}" "${serial[@]}" -cp "$classpath" dev.minos.cli.Main)
   if is_missing "$commands"; then
     on_interrupt "$commands.$$"
@@ -125,6 +125,26 @@ make_archives() {
     on_interrupt "$commands.$$"
     "$java" "${minos[@]}" warm-up --nodes "$nodes" >>"$log" 2>&1 || touch "$nodes.none" 2>/dev/null || true
   fi
+}
+
+# choose_archives ARGUMENT...: sets $wanted to the kind of archives that repay this command, if any. Making one takes as long as
+# some tens of starts save, so it pays for commands that start many nodes, and for those that scripts call many times. The other
+# commands, a single node among them, use what is there.
+choose_archives() {
+  wanted=
+  if [[ -z $jvm || " $* " =~ \ (-h|--help|help|--version)\  ]]; then return; fi
+  case ${1:-} in
+    check | kv) wanted=short ;;
+    run | search | replay | shrink | probe | bench | warm-up) wanted=cluster ;;
+    cluster) if [[ ${2:-} == up ]]; then wanted=cluster; fi ;;
+  esac
+}
+
+make_archives() {
+  case $wanted in
+    short) make_short_archive ;;
+    cluster) make_cluster_archives ;;
+  esac
 }
 
 # measure ARGUMENT...: sets $bytes to the amount of text in the paths among them, and $largest to that in one file. A pipe

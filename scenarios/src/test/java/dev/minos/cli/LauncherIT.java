@@ -170,9 +170,7 @@ final class LauncherIT {
                 "my jdk/bin/java",
                 "#!/bin/sh\ncase $* in *warm-up*) exit 1;; esac\n"
                         + "echo start >>starts; [ ! -f damaged ] && printf '[%s]' \"$@\"");
-        for (String list : List.of("my programs/lib", "source tree/kv-node/src/main/resources/dev/minos/kv")) {
-            mac.write(list + "/jvm-flags", "always -Xmx99m\n");
-        }
+        installNodeFlags();
 
         for (String launcher : List.of(TREE, ARCHIVE)) {
             assertSaid(0, "Main]", mac.run(launcher, linux, "--version"));
@@ -192,6 +190,44 @@ final class LauncherIT {
                 root.resolve("source tree/scenarios/target/lib/checker-1.jar"),
                 FileTime.from(Instant.now().plusSeconds(2)));
         assertSaid(3, "Java cannot start Minos", mac.run(TREE, linux));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TREE, ARCHIVE})
+    void anArchiveIsMadeOnlyByACommandThatRepaysIt(String launcher) throws Exception {
+        Map<String, String> linux = linux("GNU");
+        mac.write("my jdk/bin/java", """
+                #!/bin/sh
+                case $* in
+                  *-Xshare:dump*) echo short ;;
+                  *ArchiveClassesAtExit*) echo commands ;;
+                  *'warm-up --nodes'*) echo nodes; exit 1 ;;
+                esac >>made
+                """);
+        installNodeFlags();
+
+        if (launcher.equals(TREE)) {
+            assertEquals(List.of(), archivesMade(launcher, linux, "check"), "the check that builds");
+        }
+        for (String command : List.of("--version", "list", "node --id n1", "run --help", "cluster down")) {
+            assertEquals(List.of(), archivesMade(launcher, linux, command), command);
+        }
+        String first = launcher.equals(TREE) ? "warm-up" : "run";
+        assertEquals(List.of("commands", "nodes"), archivesMade(launcher, linux, first));
+        assertEquals(List.of(), archivesMade(launcher, linux, "search"));
+        assertEquals(List.of("short"), archivesMade(launcher, linux, "check"));
+    }
+
+    private List<String> archivesMade(String launcher, Map<String, String> variables, String command) throws Exception {
+        mac.write("made", "");
+        assertSaid(0, "", mac.run(launcher, variables, command.split(" ", -1)));
+        return Files.readAllLines(root.resolve("made"));
+    }
+
+    private void installNodeFlags() throws IOException {
+        for (String list : List.of("my programs/lib", "source tree/kv-node/src/main/resources/dev/minos/kv")) {
+            mac.write(list + "/jvm-flags", "always -Xmx99m\n");
+        }
     }
 
     /** The Rust coreutils and BusyBox are each one program, whose first argument names the tool. */

@@ -116,8 +116,8 @@ public final class WarmWritesBench {
         Build(String name, Path directory) throws IOException, InterruptedException {
             super(NODES, directory, VALUE, List.of(launcher(name), "node"));
             this.name = name;
-            // A build's first start makes its class archives, for longer than a cluster waits for its nodes.
-            Process first = new ProcessBuilder(launcher(name), "list")
+            // Makes the class archives, so that the nodes of every build start with one.
+            Process first = new ProcessBuilder(launcher(name), "warm-up")
                     .inheritIO()
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
