@@ -11,7 +11,8 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
  * Applies {@link PropertySettings} to every property, and adds the options that reproduce a failure to its message. A
- * property that declares a seed keeps it. jqwik has no setting for a default seed; it loads this hook as a service.
+ * property that declares a seed keeps it, so only one that asserts the coverage of its samples declares one. jqwik
+ * has no setting for a default seed; it loads this hook as a service.
  */
 public final class SeededProperties implements AroundPropertyHook {
     private static final int JQWIK_DEFAULT_TRIALS = 1000;

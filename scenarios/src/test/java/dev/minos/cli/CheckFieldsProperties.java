@@ -38,7 +38,7 @@ class CheckFieldsProperties {
         EDN
     }
 
-    @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 40, shrinking = ShrinkingMode.OFF)
     void theVerdictStaysOrThePrintedOptionRestoresIt(@ForAll long seed, @ForAll Syntax syntax, @ForAll boolean stale)
             throws IOException {
         Random random = new Random(seed);

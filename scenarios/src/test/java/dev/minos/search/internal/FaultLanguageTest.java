@@ -90,9 +90,13 @@ final class FaultLanguageTest {
             SearchedSystem system = SimulatedStore.PRIMARY.on(1);
             Scope scope = scope(system, Map.of(without, "", FaultFamily.STRICT_DISK, ""));
             Set<String> missing = new TreeSet<>(scope.entry().faults());
-            episodes(SimulatedStore.PRIMARY, system, scope, 40)
-                    .flatMap(episode -> episode.faults().stream())
-                    .forEach(fault -> missing.remove(FaultKind.nameOf(fault.line())));
+            CoverageProperties.search(
+                    SimulatedStore.PRIMARY, new Episodes(system, scope, 1, new SearchRecord()), all -> {
+                        all.stream()
+                                .flatMap(ran -> ran.episode().fitted().faults().stream())
+                                .forEach(fault -> missing.remove(FaultKind.nameOf(fault.line())));
+                        return missing.isEmpty() || all.size() == MOST_EPISODES;
+                    });
             assertEquals(Set.of(), missing, "without " + without);
         }
     }

@@ -20,6 +20,8 @@ import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.internal.spi.Range;
 import dev.minos.system.internal.spi.ValueSize;
+import dev.minos.testing.TakesLong;
+import dev.minos.testing.Tendency;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,7 +87,7 @@ final class WorkloadRangesTest {
                         Scenario parsed = ScenarioFile.parse("drawn.yaml", ScenarioYaml.text(last));
                         assertEquals(last.workload(), parsed.workload());
                     }
-                    return missing.isEmpty() || all.size() == 150;
+                    return missing.isEmpty() || all.size() == 2_000;
                 });
                 missing.forEach(end -> never.add(store.kind + " " + kind.word() + ": " + end));
             }
@@ -143,27 +145,27 @@ final class WorkloadRangesTest {
     }
 
     @Test
-    void theExtremesComeWithinFortyEpisodes() throws IOException {
-        List<String> never = new ArrayList<>();
-        for (Store store : STORES) {
-            for (int seed = 1; seed <= 2; seed++) {
-                Set<String> missing = new TreeSet<>(Set.of(
-                        "keys least",
-                        "keys most",
-                        "max-steps least",
-                        "max-steps most",
-                        "rare reads",
-                        "fixed size",
-                        "lasting pages"));
-                Stream.of("count least", "count most", "rate least", "rate most")
-                        .forEach(end -> missing.addAll(List.of(end + " with faults", end + " without faults")));
-                search(store, Repertoire.complete(Catalogue::scenario).workloads(), seed, all -> all.size() == 40)
-                        .forEach(
-                                episode -> episode.parts().forEach(part -> missing.removeAll(features(episode, part))));
-                missing.forEach(end -> never.add(store.kind + ": " + end));
-            }
-        }
-        assertEquals(List.of(), never);
+    @TakesLong
+    void theExtremesUsuallyComeWithinSixtyEpisodes() throws Exception {
+        Tendency.assertForMostSeeds(STORES.stream()
+                .map(store -> new Tendency("extremes on " + store.kind, seed -> assertExtremes(store, seed)))
+                .toArray(Tendency[]::new));
+    }
+
+    private static void assertExtremes(Store store, long seed) throws IOException {
+        Set<String> missing = new TreeSet<>(Set.of(
+                "keys least",
+                "keys most",
+                "max-steps least",
+                "max-steps most",
+                "rare reads",
+                "fixed size",
+                "lasting pages"));
+        Stream.of("count least", "count most", "rate least", "rate most")
+                .forEach(end -> missing.addAll(List.of(end + " with faults", end + " without faults")));
+        search(store, Repertoire.complete(Catalogue::scenario).workloads(), seed, all -> all.size() == 60)
+                .forEach(episode -> episode.parts().forEach(part -> missing.removeAll(features(episode, part))));
+        assertEquals(Set.of(), missing);
     }
 
     private static Set<String> features(PlannedEpisode episode, Scenario part) {

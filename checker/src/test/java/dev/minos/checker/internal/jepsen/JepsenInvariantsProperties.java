@@ -68,7 +68,7 @@ class JepsenInvariantsProperties {
         }
     }
 
-    @Property(tries = 300, seed = "5")
+    @Property(tries = 300)
     void subsetSumsAreThoseOfAllSubsets(@ForAll long seed) {
         Random random = new Random(seed);
         int unit = 1 + random.nextInt(3);

@@ -30,7 +30,7 @@ final class AvailabilityProperties {
 
     private record Fault(int from, int to, boolean cuts, List<String> links) {}
 
-    @Property(tries = 200, seed = "37")
+    @Property(tries = 200)
     void agreesWithTheDefinition(@ForAll long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         Path directory = Files.createTempDirectory("availability");

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The model is a list of all changes, which each client filters. Other threads act before and after any read of the store. */
 final class DispatcherProperties {
-    @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 40, shrinking = ShrinkingMode.OFF)
     void everyWatchGetsItsChangesOnceAndInOrder(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         Dispatcher.Bounds bounds = new Dispatcher.Bounds(

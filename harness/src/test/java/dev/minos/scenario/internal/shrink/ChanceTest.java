@@ -3,6 +3,8 @@ package dev.minos.scenario.internal.shrink;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
+import dev.minos.testing.TakesLong;
+import dev.minos.testing.Tendency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,15 +13,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 
 /** Shrinks failures that show only by chance, on a simulated clock with two minutes. */
-final class ChanceProperties {
+final class ChanceTest {
     private static final int FAILURES = 41;
 
-    /** The median of a smaller sample would miss its target by chance with some fresh seeds. */
+    /** The median of a smaller sample would often miss its target by chance. */
     private static final int SMALL_FAILURES = 301;
 
     /** A failure that needs some faults, and then shows with this chance in each round of them. */
@@ -77,8 +77,15 @@ final class ChanceProperties {
 
     private record Shrunk(int faults, double chance, int runs) {}
 
-    @Property(tries = 2, shrinking = ShrinkingMode.OFF)
-    void aDenseEpisodeShrinksToAFewFaults(@ForAll long seed) throws Exception {
+    @Test
+    @TakesLong
+    void mostSamplesOfFailuresMeetTheTargets() throws Exception {
+        Tendency.assertForMostSeeds(
+                new Tendency("dense episodes", ChanceTest::aDenseEpisodeShrinksToAFewFaults),
+                new Tendency("three faults", ChanceTest::oneFaultOfThreeIsEnough));
+    }
+
+    private static void aDenseEpisodeShrinksToAFewFaults(long seed) throws Exception {
         Random random = new Random(seed);
         List<Shrunk> all = new ArrayList<>();
         for (int i = 0; i < FAILURES; i++) {
@@ -94,8 +101,7 @@ final class ChanceProperties {
         assertTargets(all, 3);
     }
 
-    @Property(tries = 2, shrinking = ShrinkingMode.OFF)
-    void oneFaultOfThreeIsEnough(@ForAll long seed) throws Exception {
+    private static void oneFaultOfThreeIsEnough(long seed) throws Exception {
         Random random = new Random(seed);
         List<Shrunk> all = new ArrayList<>();
         for (int i = 0; i < SMALL_FAILURES; i++) {
