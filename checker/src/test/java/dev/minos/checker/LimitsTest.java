@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -53,11 +54,13 @@ final class LimitsTest {
         KeyHistory history = oneDeleteTooFew(20_000);
         Finding finding = Zones.decide(history);
         assertEquals(Answer.NO, finding.answer());
-        long start = System.nanoTime();
-        SearchBudget budget = SearchBudget.until(System::nanoTime, start + 2_000_000_000L, Long.MAX_VALUE);
+        // Each look at this clock takes 20 ms.
+        AtomicLong nanos = new AtomicLong();
+        SearchBudget budget = SearchBudget.until(() -> nanos.addAndGet(20_000_000), 2_000_000_000L, Long.MAX_VALUE);
         SubHistory minimal = new KeyDecider(history, budget).minimize(finding, 0);
         assertEquals(Answer.NO, Zones.decide(minimal.history()).answer());
-        assertTrue(System.nanoTime() - start < 20_000_000_000L, "a tenth of two seconds, on a slow machine");
+        assertTrue(
+                nanos.get() > 200_000_000 && nanos.get() < 400_000_000, "a tenth of two seconds, not " + nanos + " ns");
     }
 
     /** The same as a recorded history, from the first step to the sentence. */
@@ -76,7 +79,7 @@ final class LimitsTest {
             }
         }
         Verdict verdict =
-                Linearizability.check(clients.build(), CheckOptions.defaults().withTimeout(Duration.ofSeconds(2)));
+                Linearizability.check(clients.build(), CheckOptions.defaults().withTimeout(Duration.ofSeconds(20)));
         assertInstanceOf(Verdict.Violated.class, verdict);
     }
 

@@ -204,7 +204,7 @@ final class PemTlsTest {
                 """.formatted(port, tls));
         DrivenSystem system = new DrivenSystem(SystemFile.read(description));
         system.start(patience);
-        try (SystemClient client = system.client("n1", Duration.ofSeconds(5))) {
+        try (SystemClient client = system.client("n1", Duration.ofSeconds(30))) {
             assertEquals(
                     Outcome.OK, client.execute(new Request.Write("k", "v1")).outcome());
             return client.execute(new Request.Read("k", "default")).value();

@@ -7,8 +7,8 @@ import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +49,9 @@ class CleanlinessIT {
 
     @TempDir
     Path directory;
+
+    /** Earlier programs may have left these, and those of another user cannot be removed. */
+    private final List<String> earlierMemory = named(new File("/dev/shm"), 1, name -> true);
 
     @Test
     @Timeout(600)
@@ -155,25 +157,32 @@ class CleanlinessIT {
             Files.readAllLines(Path.of("/proc/self/mounts")).stream()
                     .filter(line -> line.contains(directory.toString()))
                     .forEach(found::add);
-            found.addAll(named("/sys/fs/cgroup", name -> name.startsWith("minos-" + testbed + "-")));
-            found.addAll(named("/dev/shm", name -> {
+            found.addAll(named(new File("/sys/fs/cgroup"), 4, name -> name.startsWith("minos-" + testbed + "-")));
+            found.addAll(named(new File("/dev/shm"), 1, name -> {
                 Matcher clock = CLOCK.matcher(name);
                 return clock.find() && !Files.exists(Path.of("/proc", clock.group(1)));
             }));
+            found.removeAll(earlierMemory);
             return found;
-        } catch (IOException | UncheckedIOException changing) {
+        } catch (IOException changing) {
             return Set.of("cannot be listed: " + changing);
         }
     }
 
-    private static List<String> named(String place, Predicate<String> wanted) throws IOException {
-        if (Files.notExists(Path.of(place))) {
+    /** Skips directories that vanish meanwhile or that only another user may read. */
+    private static List<String> named(File place, int depth, Predicate<String> wanted) {
+        File[] entries = depth == 0 ? null : place.listFiles();
+        if (entries == null) {
             return List.of();
         }
-        try (Stream<Path> paths =
-                Files.find(Path.of(place), 4, (path, attributes) -> wanted.test(String.valueOf(path.getFileName())))) {
-            return paths.map(Path::toString).toList();
+        List<String> found = new ArrayList<>();
+        for (File entry : entries) {
+            if (wanted.test(entry.getName())) {
+                found.add(entry.getPath());
+            }
+            found.addAll(named(entry, depth - 1, wanted));
         }
+        return found;
     }
 
     private static Process testbed(Class<?> main, Path root, Path temporary, long seed) throws Exception {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.testing.Await;
+import dev.minos.testing.RefusingPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -183,7 +184,7 @@ class ProxyNetworkTest {
         try (Socket socket = connect("n1", "n2")) {
             send(socket, "never");
         }
-        assertEquals(Network.Reach.SILENT, probe(THERE));
+        assertReach(Network.Reach.SILENT, THERE);
         network.lift(cut);
         try (Socket socket = connect("n1", "n2")) {
             assertEquals("hello", echo(socket, "hello"));
@@ -222,20 +223,20 @@ class ProxyNetworkTest {
         network.impose(other);
         network.lift(other);
         network.lift(other);
-        assertEquals(Network.Reach.SILENT, probe(THERE));
-        assertEquals(Network.Reach.OPEN, probe(BACK));
+        assertReach(Network.Reach.SILENT, THERE);
+        assertReach(Network.Reach.OPEN, BACK);
         network.lift(one);
-        assertEquals(Network.Reach.OPEN, probe(THERE));
+        assertReach(Network.Reach.OPEN, THERE);
     }
 
     @Test
     void otherLinksAreNotTouched() throws IOException {
         network.impose(rule(new Trouble.Cut(), THERE, BACK));
         for (String link : List.of("n1>n3", "n3>n1", "n2>n3", "n3>n2")) {
-            assertEquals(Network.Reach.OPEN, probe(Link.parse(link)), link);
+            assertReach(Network.Reach.OPEN, Link.parse(link));
         }
-        assertEquals(Network.Reach.SILENT, probe(THERE));
-        assertEquals(Network.Reach.SILENT, probe(BACK));
+        assertReach(Network.Reach.SILENT, THERE);
+        assertReach(Network.Reach.SILENT, BACK);
     }
 
     @Test
@@ -303,9 +304,9 @@ class ProxyNetworkTest {
                     echo(fresh, "z");
                 }
             });
-            assertEquals(Network.Reach.RESET, probe(THERE));
+            assertReach(Network.Reach.RESET, THERE);
             network.lift(reset);
-            assertEquals(Network.Reach.OPEN, probe(THERE));
+            assertReach(Network.Reach.OPEN, THERE);
         }
     }
 
@@ -323,14 +324,17 @@ class ProxyNetworkTest {
 
     @Test
     void aNodeThatIsDownLooksLikeOne() throws IOException {
-        server("n2").close();
-        assertThrows(SocketException.class, () -> {
-            try (Socket socket = connect("n1", "n2")) {
-                echo(socket, "x");
-                echo(socket, "y");
-            }
-        });
-        assertEquals(Network.Reach.OPEN, probe(THERE));
+        try (RefusingPort down = new RefusingPort()) {
+            network.close();
+            network = ProxyNetwork.open(Map.of("n1", server("n1").address(), "n2", down.address()), 1);
+            assertThrows(SocketException.class, () -> {
+                try (Socket socket = connect("n1", "n2")) {
+                    echo(socket, "x");
+                    echo(socket, "y");
+                }
+            });
+            assertReach(Network.Reach.OPEN, THERE);
+        }
     }
 
     @Test
@@ -353,11 +357,11 @@ class ProxyNetworkTest {
         assertThrows(IllegalArgumentException.class, () -> network.impose(rule(new Trouble.Cut(), Link.parse("a>b"))));
     }
 
-    private Network.Reach probe(Link link) throws IOException {
-        boolean silent = network.rules().stream().anyMatch(rule -> rule.links().contains(link));
+    private void assertReach(Network.Reach expected, Link link) throws IOException {
+        boolean silent = expected == Network.Reach.SILENT;
         Network.Probe probe =
                 network.probe(Set.of(link), silent ? BRIEFLY : PATIENCE).get(link);
-        return Objects.requireNonNull(probe).reach();
+        assertEquals(expected, Objects.requireNonNull(probe).reach(), link::toString);
     }
 
     private static Network.Rule rule(Trouble trouble, Link... links) {

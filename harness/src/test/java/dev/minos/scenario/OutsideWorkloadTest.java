@@ -24,6 +24,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Simulated;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -275,7 +276,7 @@ public final class OutsideWorkloadTest {
         }
     }
 
-    private static final class Store extends InProcessSystem {
+    private static final class Store extends InProcessSystem implements Simulated {
         Store() {
             super("store", 1);
         }

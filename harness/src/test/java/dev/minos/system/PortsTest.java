@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,6 +16,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class PortsTest {
+    private static final int FIRST_SPARE_PORT = 32_000;
+    private static final int SPARE_PORTS = 768;
+
     @Test
     void givesNoPortTwice() throws IOException {
         Set<InetSocketAddress> given = new HashSet<>();
@@ -40,11 +44,27 @@ final class PortsTest {
 
     @Test
     void leavesAloneWhatAnotherTestbedHasForANodeThatIsDown() throws IOException {
-        int port;
-        try (DatagramSocket another = new DatagramSocket(new InetSocketAddress("127.77.77.77", 0))) {
-            port = another.getLocalPort();
-            assertFalse(Ports.take(port));
+        int port = unusedPort();
+        try (DatagramSocket another = new DatagramSocket(new InetSocketAddress("127.77.77.77", port))) {
+            assertFalse(Ports.take(another.getLocalPort()));
         }
         assertTrue(Ports.take(port));
+    }
+
+    /**
+     * A port above those of testbeds and below those of outgoing connections. The search begins at the process id, so that
+     * two builds choose different ones.
+     */
+    private static int unusedPort() throws IOException {
+        for (int i = 0; i < SPARE_PORTS; i++) {
+            int port = FIRST_SPARE_PORT + Math.floorMod(ProcessHandle.current().pid() + i, SPARE_PORTS);
+            try (DatagramSocket mark = new DatagramSocket(new InetSocketAddress("127.77.77.77", port));
+                    ServerSocket server = new ServerSocket(mark.getLocalPort(), 1, InetAddress.getLoopbackAddress())) {
+                return server.getLocalPort();
+            } catch (BindException taken) {
+                // The next port may be free.
+            }
+        }
+        throw new IOException("no port is free");
     }
 }

@@ -51,7 +51,8 @@ final class BackupIT {
     void everyWriteAcknowledgedBeforeTheBackupIsRestored() throws Exception {
         Path file = directory.resolve("under-load.backup");
         Path later = directory.resolve("later.backup");
-        try (TestCluster source = TestCluster.embedded(folder("source"), 2, "--groups", "2")) {
+        try (TestCluster source =
+                TestCluster.embedded(folder("source"), 2, "--groups", "2", "--election-timeout", "2s..4s")) {
             backUpUnderLoad(source, file);
             try (KvClient kv = client(source, "n1")) {
                 kv.cluster().backup(later);

@@ -111,7 +111,7 @@ final class ClusterIT {
     /** So that its watchers go where changes still happen. */
     @Test
     void aNodeWithoutALeaderEndsItsWatches() throws Exception {
-        try (TestCluster cluster = TestCluster.embedded(directory, 2)) {
+        try (TestCluster cluster = TestCluster.embedded(directory, 2, "--election-timeout", "2s..3s")) {
             String left = cluster.follower();
             BlockingQueue<String> watch = cluster.watchUntilItEnds(left, "prefix=a");
             assertEquals("open", watch.poll(30, TimeUnit.SECONDS));

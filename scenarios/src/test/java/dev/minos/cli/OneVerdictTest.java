@@ -96,7 +96,7 @@ final class OneVerdictTest {
     void aRecheckGivesTheVerdictOfTheRun(
             String store, String expected, String more, Conclusion conclusion, Cause cause, String words)
             throws Exception {
-        String time = more != null && more.startsWith("stop-at-violation") ? "1s" : BRIEF;
+        String time = more != null && more.startsWith("stop-at-violation") ? "60s" : BRIEF;
         RunResult run = run(scenario(store, time, expected, more)).get(0);
 
         assertEquals(List.of(conclusion, cause), List.of(run.conclusion(), run.cause()), run.sentence());

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.system.Ports;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -190,12 +190,9 @@ final class StoredFilesIT {
     }
 
     private void startNode(String data) throws IOException {
-        String raft;
-        try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + first.getLocalPort();
-            raft = "127.0.0.1:" + second.getLocalPort();
-        }
+        List<InetSocketAddress> ports = Ports.free(2);
+        address = "127.0.0.1:" + ports.get(0).getPort();
+        String raft = "127.0.0.1:" + ports.get(1).getPort();
         CommandProcess node = CommandProcess.start(
                 directory, "node", "--id", "n1", "--http", address, "--raft", raft, "--data", file(data));
         started = node;

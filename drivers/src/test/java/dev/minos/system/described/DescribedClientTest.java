@@ -9,6 +9,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.described.internal.http.DescribedClient;
 import dev.minos.system.described.internal.http.HttpDriver;
+import dev.minos.testing.RefusingPort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -71,12 +72,16 @@ final class DescribedClientTest {
     void start() throws IOException {
         server = serve();
         other = serve();
-        client = new DescribedClient(
+        client = clientOf(server.getAddress());
+    }
+
+    private DescribedClient clientOf(InetSocketAddress first) {
+        return new DescribedClient(
                 ((HttpDriver) SystemFile.parse("mine.yaml", SYSTEM).driver()).api(),
                 "",
-                Map.of("n1", server.getAddress(), "n2", other.getAddress()),
+                Map.of("n1", first, "n2", other.getAddress()),
                 "n1",
-                Duration.ofSeconds(5));
+                Duration.ofSeconds(30));
     }
 
     private HttpServer serve() throws IOException {
@@ -219,8 +224,11 @@ final class DescribedClientTest {
     }
 
     @Test
-    void nobodyThereIsCertainlyNotDone() {
-        server.stop(0);
-        assertEquals(Outcome.FAIL, client.execute(new Request.Write("k", "v")).outcome());
+    void nobodyThereIsCertainlyNotDone() throws IOException {
+        try (RefusingPort nobody = new RefusingPort();
+                DescribedClient refused = clientOf(nobody.address())) {
+            assertEquals(
+                    Outcome.FAIL, refused.execute(new Request.Write("k", "v")).outcome());
+        }
     }
 }

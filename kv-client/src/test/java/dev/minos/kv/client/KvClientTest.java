@@ -156,8 +156,9 @@ final class KvClientTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT) // waits for a deadline
     void aWriteThatNobodyTookHasCertainlyNotHappened() throws IOException {
-        try (KvClient client = client(Duration.ofMillis(300), nobody())) {
+        try (KvClient client = client(Duration.ofSeconds(3), nobody())) {
             KvException failure = assertThrows(UnavailableException.class, () -> client.put("a", "1"));
             assertTrue(failure.isDefinite());
             assertTrue(String.valueOf(failure.getMessage()).contains("connection failed"), failure::getMessage);
@@ -359,8 +360,9 @@ final class KvClientTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT) // waits for a deadline
     void futuresFailWithWhatTheCallerWouldHaveSeen() throws IOException {
-        try (KvClient client = client(Duration.ofMillis(200), nobody())) {
+        try (KvClient client = client(Duration.ofSeconds(2), nobody())) {
             CompletionException failure = assertThrows(
                     CompletionException.class, () -> client.async().get("a").join());
             assertTrue(failure.getCause() instanceof UnavailableException, String.valueOf(failure.getCause()));

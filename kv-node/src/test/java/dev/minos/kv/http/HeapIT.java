@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -47,6 +49,7 @@ final class HeapIT {
     private static final byte[] ZEROS = new byte[1 << 20];
     private static final String ESCAPED = "\\u0000".repeat(ZEROS.length);
     private static final String AS_JSON = summary(200, "{\"zeros\":\"" + ESCAPED + "\"}");
+    private static final String OVERLOADED = "503 {\"error\":\"overloaded\"";
     private static final byte[] NONE = new byte[0];
     private static final Set<String> STARTED = new HashSet<>();
 
@@ -122,10 +125,11 @@ final class HeapIT {
     @TakesLong
     void consistentReadsAtAFollowerAreConfirmedOrCalledOverload() throws Exception {
         String follower = launch("n2");
-        List<String> responses = all(3 * CLIENTS, i -> () -> ask(follower, "GET /key/zeros?level=consistent", NONE));
+        List<String> responses =
+                all(3 * CLIENTS, i -> () -> askOnce(follower, "GET /key/zeros?level=consistent", NONE));
         assertTrue(responses.contains(AS_JSON));
         for (String response : responses) {
-            assertTrue(response.equals(AS_JSON) || response.startsWith("503 {\"error\":\"overloaded\""), response);
+            assertTrue(response.equals(AS_JSON) || response.startsWith(OVERLOADED), response);
         }
     }
 
@@ -254,7 +258,15 @@ final class HeapIT {
         }
     }
 
+    /** A request that waits too long for memory is told to try again, and the machine's speed decides which ones do. */
     private static String ask(String node, String request, byte[] body, String... headers) {
+        return Await.value(() -> node + " to admit " + request, Duration.ofMinutes(2), () -> {
+            String response = askOnce(node, request, body, headers);
+            return response.startsWith(OVERLOADED) ? null : response;
+        });
+    }
+
+    private static String askOnce(String node, String request, byte[] body, String... headers) {
         try (Socket socket = send(node, request, body, headers)) {
             InputStream in = new BufferedInputStream(socket.getInputStream());
             int status = Integer.parseInt(line(in).substring(9, 12));

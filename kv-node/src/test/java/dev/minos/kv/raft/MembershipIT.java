@@ -159,7 +159,12 @@ final class MembershipIT {
                     () -> cluster.status("n4").contains("\"role\":\"listener\",\"leader\":\"n"));
             cluster.awaitReady("n4");
             everyMemberAnswersConsistentReads(cluster, "1");
-            assertEquals(409, post(cluster, cluster.leader(), "/transfer", "{\"to\":\"n4\"}"));
+            cluster.await("a leader to refuse the transfer", () -> {
+                int status = post(cluster, cluster.leader(), "/transfer", "{\"to\":\"n4\"}");
+                // Only an election may come in between.
+                assertTrue(status == 409 || status == 307 || status == 503, "status " + status);
+                return status == 409;
+            });
 
             // A change of the members forgets no listener.
             String follower = "n3";

@@ -3,9 +3,8 @@ package dev.minos.kv.raft;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.FreePorts;
 import dev.minos.testing.TakesLong;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.util.StreamObserverWithTimeout;
@@ -25,7 +24,7 @@ final class SnapshotStreamTest {
     @Test
     @TakesLong
     void ratisGoesOnWaitingForAMemberThatHasRefusedTheConnection() throws Exception {
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", closedPort())
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", FreePorts.next())
                 .usePlaintext()
                 .build();
         try {
@@ -46,12 +45,6 @@ final class SnapshotStreamTest {
             assertTrue(System.nanoTime() - began >= PATIENCE.toLong(TimeUnit.NANOSECONDS), "it was told at once");
         } finally {
             channel.shutdownNow();
-        }
-    }
-
-    private static int closedPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

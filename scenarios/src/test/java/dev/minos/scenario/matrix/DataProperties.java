@@ -25,6 +25,7 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
@@ -165,11 +166,14 @@ final class DataProperties {
         return new Cell(kind, Guarantee.LINEARIZABLE, Misbehaviour.NONE, Cell.Extent.ALL, Cell.Extent.ALL).scenario();
     }
 
-    private static final class Store extends InProcessSystem implements BoundedLag {
+    private static final class Store extends InProcessSystem implements Simulated, BoundedLag {
+        private static final int LEAST_REQUESTS = 150;
+
         private final Versions data = new Versions();
         private final Large large;
         private final int limit;
         private final Set<Capability> capabilities = new HashSet<>(Capability.STANDARD);
+        private int requests;
 
         Store(Large large, int limit) {
             super("sized", 3);
@@ -192,6 +196,7 @@ final class DataProperties {
         }
 
         private synchronized Reply serve(Request request) {
+            requests++;
             if (request instanceof Request.Page
                     && request.key().isEmpty()
                     && data.events.toString().length() > 50_000) {
@@ -234,6 +239,11 @@ final class DataProperties {
                 @Override
                 public void close() {}
             };
+        }
+
+        @Override
+        public synchronized boolean needsTraffic() {
+            return requests < LEAST_REQUESTS;
         }
 
         @Override

@@ -16,6 +16,7 @@ import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Simulated;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,10 +35,17 @@ final class WarmClusterTest {
     private Path root = Path.of("");
 
     private final Map<String, String> data = new ConcurrentHashMap<>();
+    /** Counts the writes of the current episode. */
+    private final AtomicInteger writes = new AtomicInteger();
 
-    private final class Store extends InProcessSystem implements SystemClient {
+    private final class Store extends InProcessSystem implements Simulated, SystemClient {
         Store() {
             super("map", 3);
+        }
+
+        @Override
+        public boolean needsTraffic() {
+            return writes.get() < 20;
         }
 
         @Override
@@ -47,6 +56,7 @@ final class WarmClusterTest {
         @Override
         public Reply execute(Request request) {
             if (request instanceof Request.Write write) {
+                writes.incrementAndGet();
                 data.put(write.key(), write.value());
                 return Reply.ok(null, -1, null);
             }
@@ -104,7 +114,7 @@ final class WarmClusterTest {
         }
     }
 
-    /** A loaded machine may make an episode inconclusive. */
+    /** An episode that ends early may be inconclusive. */
     private static boolean fails(RunResult result) {
         return result.cause() != Cause.NONE && result.cause() != Cause.INCONCLUSIVE;
     }
@@ -136,6 +146,7 @@ final class WarmClusterTest {
                 quiet: 0ms
                 expect: {consistent: %s}
                 """.formatted(name, time, expected));
+        writes.set(0);
         return cluster.run(ScenarioFile.read(file), root.resolve(name));
     }
 }

@@ -21,6 +21,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.Simulated;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ final class PlainStoreTest {
      * Its time is the number of writes. Of every 20, one is applied without a response, one is dropped without a
      * response, and one is applied seven writes later. A faulty store also acknowledges one that it drops.
      */
-    private static final class Store extends InProcessSystem implements BoundedLag {
+    private static final class Store extends InProcessSystem implements Simulated, BoundedLag {
         private final Set<Capability> capabilities;
         private final boolean isFaulty;
         private final TreeMap<String, String> data = new TreeMap<>();

@@ -9,6 +9,7 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.WriteModes;
 import dev.minos.testing.Await;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs in memory, with one bug. The final reads begin when Minos asks whether the cluster is ready. */
-final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag {
+final class FakeBroker extends InProcessSystem implements Simulated, WriteModes, BoundedLag {
     enum Bug {
         NONE,
         /** Indeterminate sends, of which some take effect, and polls that fail or lag. */
@@ -48,6 +49,7 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     }
 
     private static final int PAGE = 3;
+    private static final int LEAST_REQUESTS = 30;
 
     private final Bug bug;
     private final String owner = Thread.currentThread().getName();
@@ -55,6 +57,8 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     private final Set<String> modesSeen = ConcurrentHashMap.newKeySet();
     private long offset;
     private long requests;
+    private long sends;
+    private long polls;
     private long dropped;
     private long finalPolls;
     private boolean isAtEnd;
@@ -98,6 +102,11 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     }
 
     @Override
+    public synchronized boolean needsTraffic() {
+        return sends < LEAST_REQUESTS || polls < LEAST_REQUESTS;
+    }
+
+    @Override
     public SystemClient client(String node, Duration timeout) {
         return new SystemClient() {
             @Override
@@ -127,6 +136,7 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     }
 
     private Reply send(List<List<Long>> log, Logs.Send send) {
+        sends++;
         long message = send.message();
         boolean strikes = message % 5 == 3;
         if (bug == Bug.REFUSES_SENDS && Character.isDigit(send.key().charAt(0))) {
@@ -161,6 +171,7 @@ final class FakeBroker extends InProcessSystem implements WriteModes, BoundedLag
     }
 
     private Reply poll(String node, List<List<Long>> log, Logs.Poll poll) {
+        polls++;
         boolean isOfWorkload = Character.isDigit(poll.key().charAt(0));
         boolean isLateAtSecond = isAtEnd && node.equals("n2");
         if ((bug == Bug.REFUSES_POLLS && isOfWorkload)

@@ -10,6 +10,8 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
+import dev.minos.testing.Await;
+import dev.minos.testing.RefusingPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Ok, definite failure or unknown: every kind of answer, and every kind of silence. */
 final class MinosClientTest {
     private static final Request READ = new Request.Read("k1", "default");
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Request WRITE = new Request.Write("k1", "0-1");
     private static final Request CAS = new Request.Cas("k1", "0-1", "0-2");
 
@@ -136,15 +139,20 @@ final class MinosClientTest {
     }
 
     @Test
-    void refusedConnectionIsADefiniteFailure() {
-        server.stop(0);
-        assertEquals(Reply.fail("not sent: connection refused", null), ask(WRITE));
+    void refusedConnectionIsADefiniteFailure() throws IOException {
+        try (RefusingPort nobody = new RefusingPort();
+                SystemClient client = new MinosClient("n1", nobody.address(), PATIENCE)) {
+            assertEquals(Reply.fail("not sent: connection refused", null), client.execute(WRITE));
+        }
     }
 
     @Test
     void silenceAfterAWriteIsUnknownAndTheWriteIsSentOnce() {
         serving(exchange -> await());
-        assertEquals(Reply.info("timeout", null), ask(WRITE));
+        try (SystemClient client = new MinosClient("n1", server.getAddress(), Duration.ofMillis(1500))) {
+            assertEquals(Reply.info("timeout", null), client.execute(WRITE));
+        }
+        Await.until("the write to arrive", () -> !asked.isEmpty());
         assertEquals(1, asked.size());
     }
 
@@ -161,10 +169,10 @@ final class MinosClientTest {
             });
             closing.start();
             InetSocketAddress address = (InetSocketAddress) rude.getLocalSocketAddress();
-            try (SystemClient client = new MinosClient("n1", address, Duration.ofSeconds(2))) {
+            try (SystemClient client = new MinosClient("n1", address, PATIENCE)) {
                 assertEquals(Reply.info("connection closed", null), client.execute(WRITE));
             }
-            closing.join(5_000);
+            closing.join(PATIENCE.toMillis());
             assertEquals(List.of("accepted"), asked);
         }
     }
@@ -224,7 +232,7 @@ final class MinosClientTest {
     }
 
     private SystemClient client() {
-        return new MinosClient("n1", server.getAddress(), Duration.ofMillis(1500));
+        return new MinosClient("n1", server.getAddress(), PATIENCE);
     }
 
     private static void send(HttpExchange exchange, int status, String body) throws IOException {

@@ -20,6 +20,7 @@ import dev.minos.system.described.internal.driver.NodeShape;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.testing.Await;
+import dev.minos.testing.RefusingPort;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -284,14 +285,15 @@ final class RedisClientTest {
 
     @Test
     void nothingIsSentToAServerThatIsDown() throws IOException {
-        ScriptedServer server = responding();
-        Connector connector = connector("", server);
-        server.close();
-        Reply reply = client(connector, "n1").execute(new Request.Write("k", "v"));
-        assertEquals(Outcome.FAIL, reply.outcome());
-        assertNull(reply.node());
-        assertTrue(
-                client(connector, "n1").execute(new Request.Read("k", "other")).isUnsupported());
+        try (RefusingPort nobody = new RefusingPort()) {
+            Connector connector = connector("", Map.of("n1", nobody.address()));
+            Reply reply = client(connector, "n1").execute(new Request.Write("k", "v"));
+            assertEquals(Outcome.FAIL, reply.outcome());
+            assertNull(reply.node());
+            assertTrue(client(connector, "n1")
+                    .execute(new Request.Read("k", "other"))
+                    .isUnsupported());
+        }
     }
 
     @Test
@@ -409,6 +411,10 @@ final class RedisClientTest {
         for (ScriptedServer server : servers) {
             addresses.put("n" + (addresses.size() + 1), server.address());
         }
+        return connector(keys, addresses);
+    }
+
+    private static Connector connector(String keys, Map<String, InetSocketAddress> addresses) {
         DriverKind kind = RedisKind.KIND;
         return kind.read(YamlMap.parse("t.yaml", keys + REQUESTS), new NodeShape(kind.ports(), List.of()))
                 .connect(new Endpoints(addresses, "redis", "p-"));

@@ -9,6 +9,7 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.Transaction.Step;
 import dev.minos.system.internal.spi.BoundedLag;
+import dev.minos.system.internal.spi.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code zeroing} runs on the current state, and sets every key to 0 when the final checks begin.
  * </ul>
  */
-final class ModelStore extends InProcessSystem implements BoundedLag {
+final class ModelStore extends InProcessSystem implements Simulated, BoundedLag {
     private static final int LAG = 4;
+    private static final int LEAST_REQUESTS = 30;
 
     private final List<Map<String, Object>> states = new ArrayList<>(List.of(Map.of()));
     private final Duration longestLag;
@@ -56,6 +58,11 @@ final class ModelStore extends InProcessSystem implements BoundedLag {
     @Override
     public Duration longestLag() {
         return longestLag;
+    }
+
+    @Override
+    public synchronized boolean needsTraffic() {
+        return states.size() < LEAST_REQUESTS;
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.Interference;
@@ -21,10 +22,7 @@ import dev.minos.kv.store.Result;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import dev.minos.testing.Await;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -71,10 +69,8 @@ final class CheckedWritesIT {
                 new Command.RevokeLease(lease, null), check, conflicting::equals, ForkJoinPool.commonPool());
     }
 
-    private static Peer peer() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new Peer("n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), null);
-        }
+    private static Peer peer() {
+        return new Peer("n1", new InetSocketAddress("127.0.0.1", FreePorts.next()), null);
     }
 
     private static RaftSettings settings(Path directory) {

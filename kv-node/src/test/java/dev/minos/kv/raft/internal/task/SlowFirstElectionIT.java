@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.task;
 
+import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.Peer;
@@ -9,10 +10,7 @@ import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,10 +50,8 @@ final class SlowFirstElectionIT {
         }
     }
 
-    private static Peer peer(String id) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new Peer(id, new InetSocketAddress("127.0.0.1", socket.getLocalPort()), null);
-        }
+    private static Peer peer(String id) {
+        return new Peer(id, new InetSocketAddress("127.0.0.1", FreePorts.next()), null);
     }
 
     private static RaftSettings settings(Path directory) {
