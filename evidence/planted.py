@@ -1,6 +1,6 @@
 """Measure 'minos search', with no scenario given; planted-bugs/README.md has the parts and their defaults.
-Exit code: 0 if nine in ten planted bugs were found in time, every written scenario showed its mistake and every correct
-store passed, otherwise 1; 3 if the measurement failed, and 64 for a wrong option."""
+Exit code: 0 if three in four planted bugs were found in time, every written scenario showed its mistake and every
+correct store passed, otherwise 1; 3 if the measurement failed, and 64 for a wrong option."""
 
 import argparse
 import functools
@@ -27,11 +27,13 @@ SEEDS = [101, 102, 103]
 SEED_STEP = 1000
 # Elections depend on chance, so a written scenario may need several runs.
 SCENARIO_RUNS = 5
-# Each published bug of a store, from docs/findings, has a pattern for a finding and a text in a node's log.
+# A search that finds nine in ten bugs finds fewer than 18 of 24 in under 1 % of measurements (binomial distribution).
+LEAST_FOUND = 3 / 4
+# Each published bug of a store, from docs/findings, has a pattern for a finding and one for the crashed node's log.
 WRITTEN_UP = {
     "etcd": [
-        ("panic: failed to find local ID", b"failed to find local ID"),
-        (r"panic: runtime error: invalid memory address|\[signal SIGSEGV", b"failed to defragment"),
+        ("panic: failed to find local ID", "failed to find local ID"),
+        (r"panic: runtime error: invalid memory address|\[signal SIGSEGV", "failed to defragment"),
     ],
 }
 
@@ -64,7 +66,7 @@ class Attempt:
 
     def add(self, run: Path, finding: Record) -> bool:
         counts = self.subject.explains(run, self.trial.home, lambda: list(self.ask("findings", run)))
-        if is_written_up(self.subject.name, finding["description"], run):
+        if is_written_up(self.subject.name, finding, run):
             finding["published"] = True
         (self.trial.found if counts else self.trial.unrelated).append(finding)
         return counts
@@ -150,9 +152,11 @@ def measure(part: str, subject: Subject, seed: int, options: argparse.Namespace,
     return record
 
 
-def is_written_up(store: str, description: str, run: Path) -> bool:
-    return any(re.search(pattern, description) and cause in log.read_bytes()
-               for pattern, cause in WRITTEN_UP.get(store, []) for log in run.glob("nodes/*/*.log"))
+def is_written_up(store: str, finding: Record, run: Path) -> bool:
+    """Every node that crashed must have logged the cause itself."""
+    crashed = re.findall(r"(\w+) (?:reports a crash|crashed with exit code)", finding.get("sentence", ""))
+    causes = [cause for pattern, cause in WRITTEN_UP.get(store, []) if re.search(pattern, finding["description"])]
+    return bool(crashed) and any(all(trials.is_logged(cause, run, node) for node in crashed) for cause in causes)
 
 
 def fails(record: Record) -> bool:
@@ -164,9 +168,18 @@ def fails(record: Record) -> bool:
     return not found and (untested or record["part"] == "SCENARIOS")
 
 
+def in_time(records: list[Record], part: str) -> list[bool]:
+    return [trials.detection(record) is not None for record in records if record["part"] == part]
+
+
+def figures(records: list[Record]) -> list[str]:
+    return [f"{part}: found {sum(found)} of {len(found)} in time"
+            for part in LIMITS if part not in ("ALARMS", "CONTROLS") and (found := in_time(records, part))]
+
+
 def exit_code(records: list[Record]) -> int:
-    missed = [trials.detection(record) is None for record in records if record["part"] == "PLANTED"]
-    return int(any(map(fails, records)) or 10 * sum(missed) > len(missed))
+    found = in_time(records, "PLANTED")
+    return int(any(map(fails, records)) or sum(found) < LEAST_FOUND * len(found))
 
 
 def text(record: Record) -> str:
@@ -230,6 +243,8 @@ def main(java: list[str], options: argparse.Namespace) -> int:
                 print(text(records[-1]), flush=True)
     if not records:
         raise ValueError("None of these parts has a system of that name.")
+    for figure in figures(records):
+        print(figure)
     return exit_code(records)
 
 

@@ -7,7 +7,7 @@ from io import StringIO
 from pathlib import Path
 
 import trials
-from planted import exit_code, is_written_up, measure, parse
+from planted import exit_code, figures, is_written_up, measure, parse
 from subjects import Subject
 
 MISTAKE = Subject("snapshot-merged", store="raft")
@@ -45,20 +45,30 @@ class PlantedTest(unittest.TestCase):
         known = record("ALARMS", 5, "panic: failed to find local ID")
         known["found"][0]["published"] = True
         self.assertEqual(0, exit_code([*[hit] * 9, miss, known, record("BENCHMARK", 5)]))
-        self.assertEqual(1, exit_code([*[hit] * 8, miss]))
+        self.assertEqual([0, 1], [exit_code([hit] * found + [miss] * (24 - found)) for found in (18, 17)])
         for bad in record("ALARMS", 5, "loss"), record("CONTROLS", 0), record("SCENARIOS", 5), record("REAL", 0):
             self.assertEqual(1, exit_code([bad]), bad)
 
     def test_a_published_crash_is_no_false_alarm_only_in_its_own_store_and_after_its_cause(self) -> None:
-        crash = "a node logs a crash: [signal SIGSEGV: segmentation violation code=# addr=# pc=#]"
-        log = self.home / "nodes/n1/node.log"
-        log.parent.mkdir(parents=True)
-        log.write_text("finished defragmenting\n")
-        self.assertFalse(is_written_up("etcd", crash, self.home))
-        log.write_text("failed to defragment the storage backend\n")
+        for node, text in ("n1", "failed to defragment the storage backend"), ("n2", "finished defragmenting"):
+            (self.home / "nodes" / node).mkdir(parents=True)
+            (self.home / "nodes" / node / "node.log").write_text(text)
+        crash = {"description": "a node logs a crash: [signal SIGSEGV: segmentation violation code=# addr=# pc=#]",
+                 "sentence": "The log of n1 reports a crash, line 192: [signal SIGSEGV]"}
         self.assertTrue(is_written_up("etcd", crash, self.home))
-        self.assertFalse(is_written_up("etcd", "writes are lost", self.home))
+        self.assertFalse(is_written_up("etcd", crash | {"description": "writes are lost"}, self.home))
         self.assertFalse(is_written_up("minos", crash, self.home))
+        for other in "The log of n2 reports a crash", crash["sentence"] + "; node n2 crashed with exit code 2", "":
+            self.assertFalse(is_written_up("etcd", crash | {"sentence": other}, self.home), other)
+
+    def test_the_stored_trials_pass(self) -> None:
+        stored = trials.read(trials.DATA / "search.jsonl")
+        self.assertIn("etcd", [each["subject"] for each in stored])
+        self.assertEqual(0, exit_code(stored))
+
+    def test_the_figure_counts_the_bugs_that_were_found_in_time(self) -> None:
+        records = [record("PLANTED", 1, "loss"), record("PLANTED", 1, "loss", seconds=61), record("ALARMS", 1)]
+        self.assertEqual(["PLANTED: found 1 of 2 in time"], figures(records))
 
     def test_a_finding_after_the_limit_is_a_miss_but_still_a_false_alarm(self) -> None:
         for part in "PLANTED", "ALARMS":

@@ -1,8 +1,10 @@
 """Runs and records trials, each an attempt to find a bug in one store. README.md has the format of the records."""
 
+import functools
 import json
 import math
 import os
+import re
 import signal
 import subprocess
 import time
@@ -49,6 +51,12 @@ def detection(trial: Record) -> float | None:
     """The seconds until the bug was found. An episode that ends after the limit is too late."""
     times: list[float] = [finding["seconds"] for finding in trial["found"] if finding["seconds"] <= trial["limit"]]
     return min(times, default=None)
+
+
+# A running search is read every few seconds, and the logs of a kept episode do not change.
+@functools.cache
+def is_logged(pattern: str, run: Path, node: str = "*") -> bool:
+    return any(re.search(pattern, log.read_text(errors="replace")) for log in run.glob(f"nodes/{node}/*.log"))
 
 
 def journal(out: Path, kind: str) -> list[Record]:

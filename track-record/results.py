@@ -1,12 +1,15 @@
 """Tells a row's bug from other findings, and makes the table."""
 
-import functools
 import re
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from stores import Problem, Row, Store
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "evidence"))
+import trials  # noqa: E402
 
 Result = dict[str, Any]
 
@@ -38,12 +41,10 @@ def judged_again(store: Store, result: Result, work: Path) -> Result:
     return result | {"found": found, "unrelated": unrelated}
 
 
-# A running search is read every few seconds, and the logs of a kept episode do not change.
-@functools.cache
 def _is_logged(pattern: str, run: Path) -> bool:
     if not run.is_dir():
         raise Problem(f"The logs in {run} are needed for the pattern '{pattern}'. Check --work, or search again.")
-    return any(re.search(pattern, log.read_text(errors="replace")) for log in run.glob("nodes/*/*.log"))
+    return trials.is_logged(pattern, run)
 
 
 def is_the_bug(store: Store, finding: Result) -> bool:
