@@ -11,27 +11,42 @@ results=$work/results
 
 say() { printf '%s  %-52s %s\n' "$(date +%H:%M:%S)" "$1" "$2"; }
 
-# step NAME EXPECTED-EXIT-CODE COMMAND...: runs the command, keeps its output, and prints its result.
+log_name() { echo "${1//[^a-zA-Z0-9]/-}.log"; }
+
+# attempt NAME EXPECTED-EXIT-CODE COMMAND...: runs the command with its output in $log, sets $code and $result, and prints that.
 # A command prints "skipped: REASON" for what it cannot run. The step is skipped if that is the last line, and partly skipped if
 # the command went on.
-step() {
-  local name=$1 expected=$2 started=$SECONDS code result=ok
+attempt() {
+  local name=$1 expected=$2 started=$SECONDS
   shift 2
-  log=$work/$(tr -c 'a-zA-Z0-9\n' '-' <<<"$name").log
   "$@" >"$log" 2>&1
-  code=$?
+  code=$? result=ok
   if [[ $code -eq $expected ]]; then
     if grep -aq '^skipped: ' "$log"; then result="partly skipped"; fi
     if [[ $(tail -n 1 "$log") == "skipped: "* ]]; then result=skipped; fi
-    echo "$result" >>"$results"
     say "$name" "$result ($((SECONDS - started)) s)"
   else
     say "$name" "FAILED: exit code $code, expected $expected ($((SECONDS - started)) s)"
     grep -aE -A 12 '<<< (FAILURE|ERROR)!$' "$log" | head -n 150
     tail -n 60 "$log"
-    failed=1
+    result=failed
   fi
   grep -a '^skipped: ' "$log"
+  [[ $result != failed ]]
+}
+
+# count RESULT NAME
+count() {
+  echo "$1: $2" >>"$results"
+  if [[ $1 == failed ]]; then failed=1; fi
+}
+
+# step NAME EXPECTED-EXIT-CODE COMMAND...: one attempt, which counts.
+step() {
+  local code result
+  log=$work/$(log_name "$1")
+  attempt "$@"
+  count "$result" "$1"
 }
 
 # Runs a command that never skips all of its parts, but may skip the last. COMMAND...
@@ -136,8 +151,10 @@ prepare() {
 finish() {
   step "no process is left at the end" 0 nothing_left
   local counts
-  counts="steps: $(grep -cx ok "$results") ok, $(grep -cx skipped "$results") skipped"
-  counts+=", $(grep -cx 'partly skipped' "$results") partly skipped"
+  counts="steps: $(grep -c '^ok:' "$results") ok, $(grep -c '^skipped:' "$results") skipped"
+  counts+=", $(grep -c '^partly skipped:' "$results") partly skipped"
+  if grep '^flaky:' "$results"; then counts+=", $(grep -c '^flaky:' "$results") flaky"; fi
+  grep '^failed:' "$results"
   if [[ $failed -eq 0 ]]; then
     say "everything that ran" "ok ($SECONDS s); $counts"
     rm -rf "$work"
