@@ -13,11 +13,6 @@
   <name>checker</name>
   <description>Operations, histories and file formats; models, engines, verdicts and counterexamples. Usable alone as a library.</description>
 
-  <properties>
-    <!-- Most modules wait for this one. Once it is done, the tests of harness and report can overlap those of kv-node. -->
-    <test.forks>2</test.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>

@@ -15,7 +15,7 @@
 
   <properties>
     <!-- No other module runs beside this one. -->
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
     <it.forks>3</it.forks>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
   </properties>
