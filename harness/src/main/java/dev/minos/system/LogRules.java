@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.system.internal.crash.TraceFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,16 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots what a line contains when the node takes, sends or receives a snapshot
  */
 public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Pattern> snapshots) {
-    /** What runtimes print when a program breaks down: JVM, Go, C. A pattern that starts with plain text is faster. */
-    private static final List<String> GENERAL = List.of(
-            "^Exception in thread ",
-            "java\\.lang\\.(?<=\\bjava.lang.)(OutOfMemoryError|StackOverflowError|AssertionError|NoClassDefFoundError|VirtualMachineError)",
-            "A fatal error has been detected by the Java Runtime Environment",
-            "Terminating with exit status ",
-            "^panic: ",
-            "^fatal error: ",
-            "SIG(?<=\\bSIG)(SEGV|BUS|ABRT|ILL)\\b",
-            "out of memory(?<=\\bout of memory)\\b");
 
     /**
      * A harmless line that looks like a crash.
@@ -62,7 +53,7 @@ public record LogRules(List<Pattern> crashes, List<Allowed> allowed, List<Patter
     /** The rules for an unknown program. */
     public static LogRules general() {
 
-        return new LogRules(GENERAL.stream().map(Pattern::compile).toList(), List.of());
+        return new LogRules(TraceFormat.crashLines(), List.of());
     }
 
     /** The same with further rules. */

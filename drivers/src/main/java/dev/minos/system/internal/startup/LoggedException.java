@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
 
 /** Finds the exception that may explain why a running node does not serve. It is a hint, never a verdict. */
 public final class LoggedException {
-    /** Rust and Go's HTTP server survive these. */
-    private static final Pattern PANIC = Pattern.compile("panicked at |panic serving ");
 
     private static final Pattern FRAME = Pattern.compile("\\s+at \\S.*");
 
@@ -35,8 +33,7 @@ public final class LoggedException {
                         && !FRAME.matcher(previous).matches()) {
                     found = (log.getLineNumber() - 1) + "): " + Excerpt.of(previous);
                 } else {
-                    isUncaught |= rules.isCrash(line, Set.of(), Set.of())
-                            || PANIC.matcher(line).find();
+                    isUncaught |= rules.isCrash(line, Set.of(), Set.of());
                     found = isUncaught || isInPythonTrace ? log.getLineNumber() + "): " + Excerpt.of(line) : found;
                     isInPythonTrace = false;
                 }

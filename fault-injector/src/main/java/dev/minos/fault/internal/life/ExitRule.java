@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A process is excused if it met an injected error and has not served normally since, whatever it logs. Its successor
  * inherits no excuse, so it must recover. Damaged files excuse every process that starts on them, because it may read them
- * at any time. A process that starts while it cannot reach its peers may give up, but not by a signal. A segmentation
+ * at any time. A process that starts while it cannot reach its peers may give up, but not by a signal. Once they
+ * are back, that excuse is late: it lasts a little longer, and only for words about the peers. A segmentation
  * fault is never excused. SIGBUS can be, because the kernel reports an I/O error in a mapped file with it.
  */
 public final class ExitRule {
@@ -32,13 +33,16 @@ public final class ExitRule {
     /** A process that used to take writes may refuse them because it is shutting down, or because it leads no more. */
     private static final Duration DRAINING = Duration.ofSeconds(30);
 
+    /** A wait for the peers that began before they were back may still time out. */
+    private static final Duration TIMING_OUT = Duration.ofSeconds(30);
+
     private static final int SIGSEGV = 139;
 
     /** The exit codes of SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV and SIGSYS. */
     private static final Set<Integer> FATAL = Set.of(132, 133, 134, 135, 136, SIGSEGV, 159);
 
     private static final Pattern SEGMENTATION_FAULT =
-            Pattern.compile("(?i)\\bSIGSEGV\\b|segmentation (fault|violation)|\\bsignal:? 11\\b");
+            Pattern.compile("(?i)\\bSIGSEGV\\b|segmentation (fault|violation)|: SEGV |\\bsignal:? 11\\b");
 
     /** The faults that are active, or after whose healing the node has yet to serve normally, by their numbers. */
     private final Map<Integer, Excuse> faults = new LinkedHashMap<>();
@@ -46,6 +50,7 @@ public final class ExitRule {
     private final Set<Integer> requestedCodes = new HashSet<>();
     private @Nullable Excuse error;
     private @Nullable String cutOffBy;
+    private @Nullable ProcessEvent reconnection;
     private boolean hasRun;
     private boolean hasWritten;
     private boolean isRestarting;
@@ -59,13 +64,16 @@ public final class ExitRule {
         CRASH
     }
 
-    /** @param excuse a phrase that names the excuse, such as "after 'disk-full'"; otherwise empty */
-    public record Judgement(Verdict verdict, String excuse) {
-        static final Judgement REQUESTED = new Judgement(Verdict.REQUESTED, "");
-        static final Judgement CRASH = new Judgement(Verdict.CRASH, "");
+    /**
+     * @param excuse a phrase that names the excuse, such as "after 'disk-full'"; otherwise empty
+     * @param isLate whether the peers were back, so that the excuse fails if the process names another reason
+     */
+    public record Judgement(Verdict verdict, String excuse, boolean isLate) {
+        static final Judgement REQUESTED = new Judgement(Verdict.REQUESTED, "", false);
+        static final Judgement CRASH = new Judgement(Verdict.CRASH, "", false);
 
         private static Judgement excused(String excuse) {
-            return new Judgement(Verdict.EXCUSED, excuse);
+            return new Judgement(Verdict.EXCUSED, excuse, false);
         }
 
         public boolean isCrash() {
@@ -138,17 +146,18 @@ public final class ExitRule {
                         .filter(fault -> allows.test(fault.cause))
                         .findFirst()
                         .map(Excuse::judgement))
-                .or(() -> rule.cutOffBy == null ? Optional.empty() : excusedExitAfter(events, endByte))
+                .or(() -> rule.missingPeers().filter(excuse -> hasExcusedExitAfter(events, endByte)))
                 .orElse(Judgement.CRASH);
     }
 
     /** The lines of a process that cannot reach its peers are excused only if it does give up. */
-    private static Optional<Judgement> excusedExitAfter(List<ProcessEvent> events, long endByte) {
+    private static boolean hasExcusedExitAfter(List<ProcessEvent> events, long endByte) {
         return ofExits(events).entrySet().stream()
                 .filter(exit -> exit.getKey().logBytes() >= endByte)
                 .findFirst()
                 .map(Map.Entry::getValue)
-                .filter(exit -> exit.verdict == Verdict.EXCUSED);
+                .filter(exit -> exit.verdict == Verdict.EXCUSED)
+                .isPresent();
     }
 
     /** Judges an exit of the current process. Many stores respond to SIGTERM with 1 or 143, so those count as requested. */
@@ -162,9 +171,16 @@ public final class ExitRule {
         if (requestedCodes.contains(code) || requestedCodes.contains(ProcessEvent.ANY_CODE)) {
             return Judgement.REQUESTED;
         }
-        String peers =
-                cutOffBy != null ? "on a start during '" + cutOffBy + "'" : isJoining ? "before it had joined" : null;
-        return injectedError().orElse(peers == null ? Judgement.CRASH : Judgement.excused(peers));
+        Optional<Judgement> peers = missingPeers().filter(excuse -> !(excuse.isLate && isJoining));
+        return injectedError()
+                .or(() -> peers)
+                .orElse(isJoining ? Judgement.excused("before it had joined") : Judgement.CRASH);
+    }
+
+    private Optional<Judgement> missingPeers() {
+        return Optional.ofNullable(cutOffBy)
+                .map(fault ->
+                        new Judgement(Verdict.EXCUSED, "on a start during '" + fault + "'", reconnection != null));
     }
 
     private Optional<Judgement> injectedError() {
@@ -179,22 +195,40 @@ public final class ExitRule {
             case STARTED -> start();
             case SIGTERM, SIGKILL -> requestedCodes.add(ProcessEvent.ANY_CODE);
             case EXIT_REQUESTED -> requestedCodes.add(event.number());
-            case EXITED -> isRestarting = false;
+            case EXITED -> {
+                isRestarting = false;
+                if (reconnection != null && event.nanos() - reconnection.nanos() > TIMING_OUT.toNanos()) {
+                    cutOffBy = null;
+                }
+            }
             case MET_ERROR -> {
                 matters = error == null || !error.firstNanos.isEmpty();
-                error = matters ? new Excuse(event) : error;
+                if (matters) {
+                    error = new Excuse(event);
+                }
             }
             case DAMAGED, REPAIRED -> isDamaged = event.kind() == Kind.DAMAGED;
             case JOINING -> isJoining = true;
             case CUT_OFF -> {
-                matters = isRestarting && cutOffBy == null;
-                cutOffBy = matters ? event.fault() : cutOffBy;
+                matters = isRestarting && (cutOffBy == null || reconnection != null);
+                if (matters) {
+                    cutOffBy = event.fault();
+                    reconnection = null;
+                }
+            }
+            case RECONNECTED -> {
+                matters = isRestarting && cutOffBy != null && reconnection == null;
+                if (matters) {
+                    reconnection = event;
+                }
             }
             case FAULT_HERE, FAULT_ELSEWHERE -> faults.put(event.number(), new Excuse(event));
             case HEALED -> Optional.ofNullable(faults.get(event.number())).ifPresent(fault -> fault.hasEnded = true);
             case CAME_UP -> {
                 matters = isRestarting;
-                cutOffBy = matters ? null : cutOffBy;
+                if (matters) {
+                    cutOffBy = null;
+                }
                 isRestarting = false;
             }
             case WROTE, FOLLOWED -> matters = serve(event);

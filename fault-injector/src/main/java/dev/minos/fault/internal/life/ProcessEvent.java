@@ -25,6 +25,8 @@ public record ProcessEvent(Kind kind, long nanos, long logBytes, int number, Str
         JOINING,
         /** A fault keeps the process from its peers. */
         CUT_OFF,
+        /** No fault keeps it from its peers any more. */
+        RECONNECTED,
         FAULT_HERE,
         FAULT_ELSEWHERE,
         HEALED,

@@ -203,6 +203,9 @@ public final class ProcessLog {
     synchronized void cutOffBy(Supplier<@Nullable String> fault) {
         refresh();
         cutOffBy = fault.get();
+        if (cutOffBy == null) {
+            keep(new ProcessEvent(Kind.RECONNECTED, System.nanoTime(), logBytes, 0, ""));
+        }
     }
 
     boolean isCutOff() {

@@ -50,13 +50,15 @@ final class ExitRuleTest {
             sigkill exited started cut_off came_up            | CCCCCCC
             sigkill exited started came_up cut_off            | CCCCCCC
             sigkill exited started cut_off exited started     | CCCCCCC
+            exited started cut_off reconnected 29             | EEEECCC
+            exited started cut_off reconnected 31             | CCCCCCC
+            exited started cut_off reconnected 31 cut_off     | EEEECCC
             sigkill exited started joining                    | EEEECCC
             """)
     void anExitIsJudgedByWhatItsProcessWentThrough(String life, String verdicts) {
         StringBuilder found = new StringBuilder();
         for (int code : new int[] {0, 1, 143, 137, 134, 135, 139}) {
-            record(life);
-            ProcessEvent exit = new ProcessEvent(Kind.EXITED, Long.MAX_VALUE, 1, code, "");
+            ProcessEvent exit = new ProcessEvent(Kind.EXITED, record(life), 1, code, "");
             events.add(exit);
             found.append(Objects.requireNonNull(ExitRule.ofExits(events).get(exit))
                     .verdict()
@@ -102,8 +104,8 @@ final class ExitRuleTest {
                 .substring(0, 1);
     }
 
-    /** Keeps only the events that a {@link ProcessLog} would keep. */
-    private void record(String life) {
+    /** Keeps only the events that a {@link ProcessLog} would keep. Returns the time at the end. */
+    private long record(String life) {
         events.clear();
         ExitRule filter = new ExitRule();
         long nanos = 0;
@@ -122,5 +124,6 @@ final class ExitRuleTest {
                 }
             }
         }
+        return nanos;
     }
 }

@@ -29,6 +29,11 @@ public enum CrashKey {
                 .findFirst();
     }
 
+    /** The key without its prefix. */
+    static String textOf(String key) {
+        return key.substring(key.indexOf('/') + 1);
+    }
+
     String with(String text) {
         return prefix + text;
     }

@@ -2,55 +2,87 @@ package dev.minos.scenario.internal.failure;
 
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.failure.FailureKind.Category;
-import dev.minos.system.NodeOutput;
+import dev.minos.system.LogRules;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Set;
 
 /** The kinds of the failures that no history shows. */
 public final class StoreFailures {
-    private static final Pattern ERROR =
-            Pattern.compile("(?i)error|exception|fatal|panic|assert|abort|corrupt|checksum|\\bbad\\b");
-
-    /** Quoted words and paths. Longer quoted text is the message itself in a structured log. */
-    private static final Pattern VALUE = Pattern.compile("(?<![\\w\"])'[^'\\s]*'|(?<!\\S)/\\S+");
-    /** A word with a digit, or a run of them: numbers, times, addresses, identifiers and the names of nodes. */
-    private static final Pattern NUMBERS = Pattern.compile("(?:[\\w.:+/@-]*\\d[\\w.:+/@-]*[\\s,]*)+");
-
-    private static final Pattern CONTROL = Pattern.compile("\\e\\[[\\d;]*m|[\\p{Cntrl}\\s]+");
-    /** A key has the whole masked line up to this length, which is far below that at which a line is cut before masking. */
-    private static final int COMPARED = 1000;
+    /** A node that stays away explains these. */
+    private static final Set<Category> AFTER_AN_EXIT = EnumSet.of(Category.NO_RECOVERY, Category.STALL);
 
     private static final int DESCRIBED = 200;
 
     private StoreFailures() {}
 
-    /** Lost writes, and of the other failures those of the earliest category; the later categories follow from it. */
+    /** Every different failure, except those that follow from a node's exit or from a cluster that does not recover. */
     public static List<FailureKind> kinds(List<Clause> failures, Path nodes) {
-        List<FailureKind> kinds = failures.stream()
-                .map(failure -> kind(failure, nodes))
+        Map<String, List<Clause>> crashes = new HashMap<>();
+        List<FailureKind> kinds = new ArrayList<>();
+        for (Clause failure : failures) {
+            if (failure.kind() == Clause.Kind.CRASH_LINE
+                    || failure.kind() == Clause.Kind.EXIT
+                    || !failure.symptom().isEmpty()) {
+                Clause crash = withLog(failure, nodes);
+                String key = crash.symptom().isEmpty() ? ReleasedKeys.of(crash) : crash.symptom();
+                crashes.computeIfAbsent(key, none -> new ArrayList<>()).add(crash);
+            } else {
+                kinds.add(kind(failure));
+            }
+        }
+        crashes.forEach((key, occurrences) -> kinds.add(crash(key, occurrences)));
+        if (failures.stream().anyMatch(failure -> failure.kind() == Clause.Kind.EXIT)) {
+            kinds.removeIf(kind -> AFTER_AN_EXIT.contains(kind.category()));
+        } else if (kinds.stream().anyMatch(kind -> kind.category() == Category.NO_RECOVERY)) {
+            kinds.removeIf(kind -> kind.category() == Category.STALL);
+        }
+        return kinds.stream()
                 .distinct()
                 .sorted(Comparator.comparing(FailureKind::category).thenComparing(FailureKind::key))
                 .toList();
-        Category earliest = kinds.stream()
-                .filter(kind -> !kind.isWrongData())
-                .map(FailureKind::category)
-                .findFirst()
-                .orElse(Category.OTHER);
-        return kinds.stream()
-                .filter(kind -> kind.isWrongData() || kind.category() == earliest)
-                .toList();
     }
 
-    private static FailureKind kind(Clause failure, Path nodes) {
+    /** A system that reports an exit itself does not read the log. */
+    private static Clause withLog(Clause crash, Path nodes) {
+        if (!crash.logged().isEmpty() || !Files.isDirectory(nodes.resolve(crash.node()))) {
+            return crash;
+        }
+        try {
+            return new CrashScan(nodes, LogRules.general(), node -> List.of())
+                    .ended(crash.node(), crash.exitCode())
+                    .get(0);
+        } catch (IOException unreadable) {
+            // The exit is a failure all the same.
+            return crash;
+        }
+    }
+
+    private static FailureKind crash(String key, List<Clause> occurrences) {
+        Clause first = occurrences.get(0);
+        boolean isLogged = occurrences.stream().anyMatch(one -> one.kind() == Clause.Kind.CRASH_LINE);
+        boolean isService = first.kind() == Clause.Kind.OTHER;
+        String text = LogLine.cut(CrashKey.textOf(key), DESCRIBED);
+        String exit = (isService ? "a service" : "a node") + " exits with "
+                + (first.symptom().isEmpty() ? "code " : "");
+        return new FailureKind(
+                isLogged ? Category.CRASH_LINE : Category.EXIT,
+                key,
+                (isLogged ? "a node logs a crash: " : exit) + text,
+                null,
+                isService ? List.of(other(first.sentence()).key()) : ReleasedKeys.of(occurrences),
+                first.trace());
+    }
+
+    private static FailureKind kind(Clause failure) {
         return switch (failure.kind()) {
-            case CRASH_LINE -> {
-                String line = masked(failure.logged());
-                yield new FailureKind(
-                        Category.CRASH_LINE, "crash/" + line, "a node logs a crash: " + described(line), null);
-            }
-            case EXIT -> exit(failure, nodes);
             case DIVERGED -> new FailureKind(Category.DIVERGED, "diverged", "the replicas do not converge", null);
             // One long run with the same faults shows this as lost writes, so a scenario file can reproduce it.
             case CHANGED_KEY -> FailureKind.LOST_WRITES;
@@ -65,29 +97,7 @@ public final class StoreFailures {
 
     /** A workload may fail in any words. What follows a colon is the occurrence, such as a node's line. */
     static FailureKind other(String sentence) {
-        String text = masked(sentence.split(": ", 2)[0]);
+        String text = ReleasedKeys.masked(sentence.split(": ", 2)[0]);
         return new FailureKind(Category.OTHER, "failure/" + text, text.isEmpty() ? "the store failed" : text, null);
-    }
-
-    private static FailureKind exit(Clause exit, Path nodes) {
-        String last = exit.logged().isEmpty() ? new NodeOutput(nodes.resolve(exit.node())).lastWords() : exit.logged();
-        // After a silent exit the last line is an arbitrary one.
-        String first = ERROR.matcher(last.split(" \\| ", 2)[0]).find() ? last.split(" \\| ", 2)[0] : last;
-        String how = exit.exitCode() + (ERROR.matcher(first).find() ? ": " + masked(first) : "");
-        return new FailureKind(Category.EXIT, "exit/" + how, "a node exits with code " + described(how), null);
-    }
-
-    private static String described(String text) {
-        return text.length() <= DESCRIBED ? text : text.substring(0, DESCRIBED) + "…";
-    }
-
-    private static String masked(String line) {
-        String plain = CONTROL.matcher(line).replaceAll(" ");
-        String text = NUMBERS.matcher(VALUE.matcher(plain).replaceAll("0"))
-                .replaceAll(number -> number.group().endsWith(" ") ? "# " : "#")
-                .strip();
-        int cut = text.endsWith("…") ? text.lastIndexOf(' ') : text.length();
-        return text.substring(0, Math.min(cut < 0 ? text.length() : cut, COMPARED))
-                .strip();
     }
 }

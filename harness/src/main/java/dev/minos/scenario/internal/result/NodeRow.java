@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,14 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         return verdict.isStoreFailure()
                 && verdict.recorded().observations().storeFailureReasons().stream()
                         .anyMatch(reason -> reason.kind() != Clause.Kind.OTHER);
+    }
+
+    /** The first occurrence of each crash of which something was logged. */
+    public static List<Clause> traces(RunVerdict verdict) {
+        Set<String> seen = new HashSet<>();
+        return verdict.recorded().observations().storeFailureReasons().stream()
+                .filter(reason -> !reason.trace().isEmpty() && seen.add(reason.symptom()))
+                .toList();
     }
 
     public static List<NodeRow> of(Path run, History history) throws IOException {
@@ -68,11 +78,12 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
         List<String> nodes = RunInfo.read(run).nodes();
         LogExcerpts logs = new LogExcerpts(files.nodes(), nodes);
         boolean namesLeaders = last.values().stream().anyMatch(sample -> sample.hasNonNull("leader"));
+        Map<String, Set<Long>> redirects = history.size() == 0 ? Map.of() : redirects(files.history());
         List<NodeRow> rows = new ArrayList<>();
         for (String node : nodes) {
             JsonNode sample = last.get(node);
             String status = sample == null ? "not sampled" : status(sample, namesLeaders ? "no leader" : "");
-            Requests requests = Requests.of(history, node);
+            Requests requests = Requests.of(history, node, redirects.getOrDefault(node, Set.of()));
             List<String> failing = Stream.concat(Stream.ofNullable(outages.get(node)), requests.failing())
                     .toList();
             List<String> log = Stream.concat(
@@ -83,6 +94,22 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
             rows.add(new NodeRow(quoted(node), quoted(status), failing, requests.error(), log));
         }
         return rows;
+    }
+
+    /** When the requests began that each node passed on to another. Only the file names both nodes. */
+    private static Map<String, Set<Long>> redirects(Path history) throws IOException {
+        Map<JsonNode, JsonNode> open = new HashMap<>();
+        Map<String, Set<Long>> byNode = new HashMap<>();
+        RunFiles.lines(history, event -> {
+            JsonNode invocation = open.remove(event.path("process"));
+            if (event.path("type").asText().equals("invoke")) {
+                open.put(event.path("process"), event);
+            } else if (invocation != null && !invocation.path("node").equals(event.path("node"))) {
+                byNode.computeIfAbsent(invocation.path("node").asText(), none -> new HashSet<>())
+                        .add(invocation.path("time").asLong());
+            }
+        });
+        return byNode;
     }
 
     private static String status(JsonNode sample, String withoutLeader) {
@@ -103,16 +130,17 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
 
     /** The rows of a node's requests that failed or are indeterminate: all, and those since each kind's last success. */
     private record Requests(History history, List<Integer> all, Map<String, List<Integer>> latest) {
-        static Requests of(History history, String node) {
+        static Requests of(History history, String node, Set<Long> redirectedNanos) {
             Requests found = new Requests(history, new ArrayList<>(), new TreeMap<>());
             for (int i = 0; i < history.size(); i++) {
-                if (!node.equals(history.node(i))) {
+                boolean isOwn = node.equals(history.node(i));
+                if (!isOwn && !redirectedNanos.contains(history.invokedNanos(i))) {
                     continue;
                 }
                 String kind = (history.mode(i) == null ? "" : history.mode(i) + " ") + kindOf(history, i);
                 if (history.outcome(i) == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i))) {
                     found.latest.remove(kind);
-                } else if (history.error(i) != null) {
+                } else if (isOwn && history.error(i) != null) {
                     found.all.add(i);
                     found.latest
                             .computeIfAbsent(kind, none -> new ArrayList<>())
@@ -162,8 +190,7 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
     }
 
     private static String quoted(String text) {
-        return LogTemplates.shortened(text, QUOTED).replace('\t', ' ').replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?")
-                + (text.length() > QUOTED ? "..." : "");
+        return LogTemplates.printable(text, QUOTED);
     }
 
     static String time(long nanos) {

@@ -4,6 +4,7 @@ import dev.minos.checker.Counterexample;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Reason;
@@ -56,6 +57,10 @@ public final class ViolationText {
         List<String> lines = new ArrayList<>();
         try {
             RunVerdict verdict = new RecordedRun(directory).stored();
+            for (Clause crash : NodeRow.traces(verdict)) {
+                lines.add("the log of " + AnomalyText.plain(crash.node()) + " at its crash:");
+                crash.trace().forEach(line -> lines.add("  | " + AnomalyText.plain(line)));
+            }
             if (NodeRow.areDue(verdict)) {
                 lines.add("nodes at the end, each with its most frequent error and the log lines that only it has:");
                 NodeRow.of(directory, history(directory)).forEach(row -> lines.addAll(row.lines()));

@@ -14,8 +14,8 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.status.FailureSource;
-import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
@@ -172,7 +172,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
             return false;
         }
         SystemUnderTest system = cluster.system;
-        LogScan scan = new LogScan(
+        CrashScan scan = new CrashScan(
                 cluster.home.nodes(), system.logRules(), supervisor().logs()::events);
         logs.forEach((node, log) -> scan.skip(node, log.assigned()));
         try {

@@ -4,9 +4,9 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.status.FailureSource;
-import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,12 +31,12 @@ final class NodeFailures {
     private final RunFacts run;
     private final SystemUnderTest system;
     private final RunState state;
-    private final LogScan logs;
+    private final CrashScan logs;
     /** A run that began on a nearly full disk is not ended for that. */
     private final boolean hadRoom;
 
     /** Lines that told of a crash before any signal, and since when. */
-    private final Map<LogScan.Place, Long> seenNanos = new HashMap<>();
+    private final Map<CrashScan.Place, Long> seenNanos = new HashMap<>();
     /** Nodes that ended before any signal. */
     private List<NodeProcess.Exit> ended = List.of();
 
@@ -46,7 +46,7 @@ final class NodeFailures {
         this.run = run;
         this.system = system;
         this.state = state;
-        this.logs = new LogScan(run.directory().nodes(), system.logRules(), events);
+        this.logs = new CrashScan(run.directory().nodes(), system.logRules(), events);
         this.hadRoom = room() > 2 * LEAST_ROOM;
     }
 
@@ -83,7 +83,7 @@ final class NodeFailures {
 
     private boolean logsLeaveNoDoubt() {
         long now = run.clock().getAsLong();
-        List<LogScan.Place> places;
+        List<CrashScan.Place> places;
         try {
             system.fetchLogs();
             places = List.copyOf(logged().keySet());
@@ -105,25 +105,30 @@ final class NodeFailures {
     /** A reason for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
     List<Clause> atTheEnd(List<NodeProcess.Exit> crashes) throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = crashes;
-        Map<LogScan.Place, Clause> lines = logged();
+        Map<CrashScan.Place, Clause> lines = logged();
         if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
             exits = ended;
             lines.keySet().retainAll(seenNanos.keySet());
         }
         List<Clause> wrong = new ArrayList<>(state.unlessInterrupted(reported()));
-        exits.stream()
-                .map(exit -> logs.ended(exit.node(), exit.code()))
-                .distinct()
-                .forEach(wrong::add);
+        for (NodeProcess.Exit exit : exits) {
+            wrong.addAll(logs.ended(exit.node(), exit.code()));
+        }
         wrong.addAll(lines.values());
-        return wrong;
+        return wrong.stream().distinct().toList();
     }
 
-    List<String> excusedLines() {
-        return logs.excused();
+    /** A clause that quotes each of these exits, and one for the excused lines of each node. */
+    List<String> excused(List<RunProcesses.Exit> exits) throws IOException {
+        List<String> clauses = new ArrayList<>();
+        for (RunProcesses.Exit exit : exits) {
+            logs.excused(exit.node(), exit.event()).ifPresent(clauses::add);
+        }
+        clauses.addAll(logs.excused());
+        return clauses;
     }
 
-    private Map<LogScan.Place, Clause> logged() throws IOException {
+    private Map<CrashScan.Place, Clause> logged() throws IOException {
         return logs.crashes(system.nodes());
     }
 

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Collects what a run has observed beside its history, after the final checks. Belongs to the thread of the run. */
 record RunObservations(
@@ -98,9 +97,8 @@ record RunObservations(
     }
 
     /** A sentence that names the exits and lines which were not taken for crashes; empty if there were none. */
-    private String excused() {
-        List<String> all = Stream.concat(processes.excused().stream(), failures.excusedLines().stream())
-                .toList();
+    private String excused() throws IOException {
+        List<String> all = failures.excused(processes.excused());
         List<String> different = all.stream().distinct().toList();
         String rest = different.size() > MOST_EXCUSES ? "; and " + (different.size() - MOST_EXCUSES) + " more." : ".";
         return all.isEmpty()

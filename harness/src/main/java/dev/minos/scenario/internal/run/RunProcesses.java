@@ -35,7 +35,10 @@ final class RunProcesses implements AutoCloseable {
     private final @Nullable ClusterLease lease;
 
     private final Supervisor supervisor;
-    private final List<String> excused = new ArrayList<>();
+    private final List<Exit> excused = new ArrayList<>();
+
+    /** @param event one of {@link #events} */
+    record Exit(String node, ProcessEvent event) {}
 
     RunProcesses(RunFacts run, SystemUnderTest system) {
         this.run = run;
@@ -75,9 +78,13 @@ final class RunProcesses implements AutoCloseable {
     /** The node's events since the cluster started, with their positions in this run's part of its log. */
     List<ProcessEvent> events(String node) {
         return supervisor.logs().events(node).stream()
-                .map(event -> new ProcessEvent(
-                        event.kind(), event.nanos(), event.logBytes() - logStart(node), event.number(), event.fault()))
+                .map(event -> inThisRun(node, event))
                 .toList();
+    }
+
+    private ProcessEvent inThisRun(String node, ProcessEvent event) {
+        return new ProcessEvent(
+                event.kind(), event.nanos(), event.logBytes() - logStart(node), event.number(), event.fault());
     }
 
     /** Stores the events that no earlier run has stored, and tells the timeline when excused nodes were down. */
@@ -92,7 +99,7 @@ final class RunProcesses implements AutoCloseable {
                     ExitRule.Judgement exit = exits.get(event);
                     file.write(json(node, event, origin, exit));
                     if (exit != null && exit.verdict() == ExitRule.Verdict.EXCUSED) {
-                        excused.add(node + " exited with code " + event.number() + " " + exit.excuse());
+                        excused.add(new Exit(node, inThisRun(node, event)));
                         timeline.wasDown(node, event.nanos() - origin, nextStart(own, event) - origin);
                     }
                 }
@@ -125,8 +132,8 @@ final class RunProcesses implements AutoCloseable {
         return word.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A clause for each excused exit, once the run has ended. */
-    List<String> excused() {
+    /** The excused exits, once the run has ended. */
+    List<Exit> excused() {
         return List.copyOf(excused);
     }
 

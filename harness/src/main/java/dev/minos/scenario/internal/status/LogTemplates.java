@@ -49,6 +49,12 @@ public final class LogTemplates {
         return shortened(template.toString().strip(), LENGTH);
     }
 
+    /** The start of a node's text, without the characters that could disturb a terminal or a page. */
+    public static String printable(String text, int length) {
+        return shortened(text, length).replace('\t', ' ').replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?")
+                + (text.length() > length ? "..." : "");
+    }
+
     public static String shortened(String text, int length) {
         return text.length() <= length
                 ? text

@@ -35,11 +35,12 @@ final class StoreFailuresTest {
         assertTrue(silent.isCrash() && refusal.isCrash());
     }
 
-    private static String titleAfter(String log, Path nodes) throws IOException {
+    private static String releasedKeyAfter(String log, Path nodes) throws IOException {
         Files.writeString(Files.createDirectories(nodes.resolve("n1")).resolve("node.log"), log);
         return StoreFailures.kinds(List.of(new Clause(Clause.Kind.EXIT, "reworded", "n1", 1, "")), nodes)
                 .get(0)
-                .description();
+                .releasedKeys()
+                .get(0);
     }
 
     @Test
@@ -52,11 +53,11 @@ final class StoreFailuresTest {
                 \t... 4 more
                 """;
         String farewell = "ERROR Exiting\n";
-        String title = "a node exits with code 1: ";
+        String title = "exit/1: ";
 
-        assertEquals(title + "java.io.IOException: No snapshot found", titleAfter(trace, nodes));
-        assertEquals(title + "java.io.IOException: No snapshot found", titleAfter(trace + farewell, nodes));
-        assertEquals(title + "ERROR Exiting", titleAfter(trace + "serving\n".repeat(5) + farewell, nodes));
+        assertEquals(title + "java.io.IOException: No snapshot found", releasedKeyAfter(trace, nodes));
+        assertEquals(title + "java.io.IOException: No snapshot found", releasedKeyAfter(trace + farewell, nodes));
+        assertEquals(title + "ERROR Exiting", releasedKeyAfter(trace + "serving\n".repeat(5) + farewell, nodes));
     }
 
     /** Journals store these keys, so they must stay as release 0.3.0 made them. */

@@ -83,6 +83,27 @@ class ViolationTextTest {
     }
 
     @Test
+    void aFollowerWhoseRedirectsSucceedIsNotFailingAndACrashShowsItsLog(@TempDir Path run) throws IOException {
+        Files.writeString(run.resolve("run.json"), "{\"nodes\":[\"n1\",\"n2\"]}");
+        Files.writeString(run.resolve("verdict.json"), """
+                {"outcome":"violated","observations":{"storeFailures":["crash"],
+                "reasons":[{"kind":"exit","sentence":"crash","node":"n1","trace":["at loadIndex"]}]}}
+                """);
+        String request = """
+                {"time":%1$d,"process":0,"node":"n2","f":"write","value":1,"type":"invoke"}
+                {"time":%1$d,"process":0,"node":"%2$s","f":"write","value":1,"type":%3$s}
+                """;
+        Files.writeString(
+                run.resolve("history.jsonl"),
+                request.formatted(1, "n2", "\"fail\",\"error\":\"no leader\"").repeat(3)
+                        + request.formatted(2, "n1", "\"ok\""));
+        List<String> lines = ViolationText.ofNodes(run);
+        assertEquals(List.of("the log of n1 at its crash:", "  | at loadIndex"), lines.subList(0, 2));
+        assertEquals(
+                List.of(), lines.stream().filter(line -> line.contains("fails")).toList());
+    }
+
+    @Test
     void requestsThatChangeNothingDoNotHideFailingWrites(@TempDir Path run) throws IOException {
         Files.writeString(run.resolve("run.json"), "{\"nodes\":[\"n1\"]}");
         Files.writeString(

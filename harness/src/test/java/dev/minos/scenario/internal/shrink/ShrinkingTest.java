@@ -160,9 +160,15 @@ final class ShrinkingTest {
     }
 
     @Test
-    void aCrashIsKnownByItsMaskedLineAndHidesItsConsequences() {
+    void aCrashIsKnownByItsMaskedLineAndOnlyAnExitHidesAnOutage() {
+        String outage = "the cluster did not recover within 30 s after all faults were healed: n1 is down";
+        String exit = "node n1 crashed with exit code 1 (the end of its log: bad format)";
+        assertEquals(kinds(exit), kinds(outage, exit));
+        assertEquals(
+                2,
+                kinds(outage, "the log of n1 reports a crash, line 7: panic: no")
+                        .size());
         List<FailureKind> kinds = kinds(
-                "the cluster did not recover within 30 s after all faults were healed: n1 is down",
                 "the log of n1 reports a crash, line 7: 12:00:01 panic: index 17 is missing (and 2 more such lines)");
         assertEquals(kinds("the log of n3 reports a crash, line 90: 13:14:15 panic: index 4 is missing"), kinds);
         assertNotEquals(kinds("the log of n1 reports a crash, line 7: 12:00:01 panic: bad checksum"), kinds);

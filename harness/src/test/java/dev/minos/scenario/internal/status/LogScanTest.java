@@ -1,161 +1,19 @@
 package dev.minos.scenario.internal.status;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.internal.life.ProcessEvent;
-import dev.minos.fault.internal.life.ProcessEvent.Kind;
-import dev.minos.scenario.Clause;
-import dev.minos.scenario.internal.result.EarlierReleases;
-import dev.minos.system.LogRules;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LogScanTest {
-    private static final LogRules RULES = LogRules.general()
-            .with(
-                    List.of(Pattern.compile("level=error")),
-                    List.of(new LogRules.Allowed(
-                            Pattern.compile("disk"), Set.of("disk-full"), true, "its disk is full")));
 
     @TempDir
     private Path nodes = Path.of("");
-
-    @Test
-    void aNodeThatEndedIsToldWithItsLastWordsWhateverItWroteBefore() throws IOException {
-        Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
-        Files.writeString(log, "café\n  the id is empty\n\n", StandardCharsets.ISO_8859_1);
-        assertEquals(
-                "node n1 crashed with exit code 1 (the end of its log: the id is empty)",
-                scan("n1").ended("n1", 1).sentence());
-        assertTrue(scan("n1").ended("n2", 137).sentence().endsWith("it printed nothing)"));
-    }
-
-    @Test
-    void aCrashIsQuotedFromItsOwnProcess() throws IOException {
-        log("n1", "closing", "ready");
-        List<ProcessEvent> events =
-                List.of(new ProcessEvent(Kind.EXITED, 0, 8, 139, ""), new ProcessEvent(Kind.STARTED, 1, 8, 0, ""));
-        assertEquals(
-                "closing",
-                new LogScan(nodes, RULES, node -> events).ended("n1", 139).logged());
-    }
-
-    @Test
-    void whatBreaksDownIsNamedByNodeAndLine() throws IOException {
-        log("n1", "ready", "level=warn msg=slow", "level=info msg=\"a panic: nothing of the kind\"");
-        log("n2", "ready", "Exception in thread \"main\" java.lang.IllegalStateException", "level=error msg=bad");
-        List<Clause> found = List.copyOf(
-                scan("n1", "kill").crashes(List.of("n1", "n2", "n3")).values());
-        assertEquals(1, found.size(), found::toString);
-        assertTrue(
-                found.get(0).sentence().startsWith("the log of n2 reports a crash, line 2: Exception in thread"),
-                found::toString);
-        assertTrue(found.get(0).sentence().endsWith("(and 1 more such lines)"), found::toString);
-    }
-
-    @Test
-    void whatAFaultExplainsIsNoCrashWhereTheFaultWas() throws IOException {
-        log("n1", "level=error msg=\"no space on disk\"");
-        assertEquals(Map.of(), scan("n1", "disk-full", "kill").crashes(List.of("n1")));
-        assertEquals(1, scan("n1", "kill").crashes(List.of("n1")).size());
-        assertEquals(1, scan("n2", "disk-full").crashes(List.of("n1")).size());
-    }
-
-    @Test
-    void aLaterLookDoesNotReadHarmlessLinesAgain() throws IOException {
-        LogScan scan = scan("n1");
-        log("n1", "all is well");
-        assertEquals(Map.of(), scan.crashes(List.of("n1")));
-        // As long as the line that it replaces: only who reads that again finds it.
-        log("n1", "panic: here", "panic: behind");
-        assertEquals(
-                Set.of(new LogScan.Place("n1", 2)), scan.crashes(List.of("n1")).keySet());
-    }
-
-    @Test
-    void aLogThatWasBegunAnewIsReadFromItsBegin() throws IOException {
-        LogScan scan = scan("n1");
-        log("n1", "ready", "all is well");
-        assertEquals(Map.of(), scan.crashes(List.of("n1")));
-        log("n1", "panic: no");
-        assertEquals(
-                Set.of(new LogScan.Place("n1", 1)), scan.crashes(List.of("n1")).keySet());
-    }
-
-    /** Amid a word, a letter or the end of a line, before the fault that excuses a line or after it. */
-    @Test
-    void whereverALookFallsTheLastOneFindsTheSame() throws IOException {
-        byte[] all = "café\r\nlevel=error disk\n\n50%\rpanic: né\nno panic: yes\nlevel=error"
-                .getBytes(StandardCharsets.UTF_8);
-        Path log = Files.createDirectory(nodes.resolve("n1")).resolve("node.log");
-        List<ProcessEvent> full = faults(Kind.FAULT_HERE, "disk-full");
-        for (List<ProcessEvent> before : List.of(List.<ProcessEvent>of(), full)) {
-            for (int written = 0; written <= all.length; written++) {
-                AtomicReference<List<ProcessEvent>> events = new AtomicReference<>(before);
-                LogScan scan = new LogScan(nodes, RULES, node -> events.get());
-                Files.write(log, Arrays.copyOf(all, written));
-                scan.crashes(List.of("n1"));
-                events.set(full);
-                Files.write(log, all);
-                assertEquals(
-                        List.of("the log of n1 reports a crash, line 5: panic: né (and 1 more such lines)"),
-                        scan.crashes(List.of("n1")).values().stream()
-                                .map(Clause::sentence)
-                                .toList(),
-                        "after " + written + " bytes");
-            }
-        }
-    }
-
-    @Test
-    void aCrashMeansWhatEarlierReleasesReadFromItsSentence() throws IOException {
-        log("n1", "panic: no index.");
-        log("n2", "panic: no index.", "panic: again");
-        List<Clause> found =
-                new ArrayList<>(scan("n1").crashes(List.of("n1", "n2")).values());
-        found.add(scan("n1").ended("n2", 2));
-        assertEquals(3, found.size());
-        found.forEach(reason -> assertEquals(EarlierReleases.failure(reason.sentence()), reason));
-    }
-
-    private LogScan scan(String hit, String... verbs) {
-        return new LogScan(
-                nodes, RULES, node -> faults(node.equals(hit) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE, verbs));
-    }
-
-    private static List<ProcessEvent> faults(Kind where, String... verbs) {
-        return Stream.of(verbs)
-                .map(verb -> new ProcessEvent(where, 0, 0, verb.hashCode(), verb))
-                .toList();
-    }
-
-    @Test
-    void otherProgramsBreakDownInOtherWords() throws IOException {
-        for (String line : List.of(
-                "panic: runtime error: index out of range",
-                "fatal error: all goroutines are asleep - deadlock!",
-                "[signal SIGSEGV: segmentation violation]",
-                "# A fatal error has been detected by the Java Runtime Environment:",
-                "java.lang.OutOfMemoryError: Java heap space",
-                "Terminating with exit status -1: Failed to bind")) {
-            log("n1", line);
-            assertEquals(1, scan("n1").crashes(List.of("n1")).size(), line);
-        }
-    }
 
     @Test
     void anyNodeMayTellOfSomething() throws IOException {

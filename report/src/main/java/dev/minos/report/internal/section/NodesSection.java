@@ -3,6 +3,7 @@ package dev.minos.report.internal.section;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.NodeRow;
 import java.io.IOException;
@@ -29,11 +30,21 @@ public final class NodesSection {
                 <tbody>{}</tbody></table></section>
                 """, rows.stream().map(NodesSection::row).toList());
         return Markup.of(
-                "{}{}",
+                "{}{}{}",
+                NodeRow.traces(run.judgement()).stream()
+                        .map(NodesSection::trace)
+                        .toList(),
                 Markup.when(!rows.isEmpty(), table),
                 Markup.when(
                         !faults.isEmpty(),
                         Markup.of("<section><h2>Crash points and disk faults</h2><ul>{}</ul></section>", faults)));
+    }
+
+    private static Markup trace(Clause crash) {
+        return Markup.of(
+                "<section><h2>The log of {} at its crash</h2><pre class=\"crash-log\">{}</pre></section>",
+                crash.node(),
+                String.join("\n", crash.trace()));
     }
 
     private static Markup row(NodeRow row) {

@@ -1,0 +1,98 @@
+package dev.minos.scenario.internal.failure;
+
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.status.LogTemplates;
+import dev.minos.system.LogRules;
+import dev.minos.system.NodeOutput;
+import dev.minos.system.internal.crash.CrashReader;
+import dev.minos.system.internal.crash.CrashReport;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Lines of one process, with the reader of their crashes. */
+record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
+    static final int LINES_BEFORE = 5;
+
+    /** Of a longer trace, the start and the end are shown, because runtimes differ in where the cause is. */
+    private static final int SHOWN_AT_EACH_END = 20;
+
+    private static final int WIDTH = 300;
+    private static final int LONGEST_KEY = 1000;
+
+    /** The dump of a Go program's goroutines can be long. */
+    private static final int TAIL_BYTES = 1 << 20;
+
+    static ProcessCrashes of(List<LogLine> lines, LogRules rules) {
+        Set<String> crashLines = lines.stream()
+                .filter(line -> rules.isCrash(line.text(), Set.of(), Set.of()))
+                .map(LogLine::plain)
+                .collect(Collectors.toSet());
+        return new ProcessCrashes(
+                lines, new CrashReader(lines.stream().map(LogLine::plain).toList(), crashLines::contains));
+    }
+
+    /** The end of the log of the process that the event at this index concerns, or of the last process. */
+    static ProcessCrashes atEnd(NodeOutput log, LogRules rules, List<ProcessEvent> events, int index)
+            throws IOException {
+        long start = 0;
+        long end = log.size();
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i).kind() == ProcessEvent.Kind.STARTED && i < index) {
+                start = Math.max(start, events.get(i).logBytes());
+            } else if (events.get(i).kind() == ProcessEvent.Kind.STARTED) {
+                end = Math.min(end, events.get(i).logBytes());
+            }
+        }
+        List<LogLine> lines = new ArrayList<>();
+        if (start < end) {
+            LogLine.before(Math.max(start, end - TAIL_BYTES)).readOn(log, end, lines::add);
+        }
+        return of(lines, rules);
+    }
+
+    List<LogLine> linesOf(CrashReport report) {
+        return lines.subList(report.from(), report.to());
+    }
+
+    /** The clause with the symptom and the trace of the report. */
+    Clause describing(Clause clause, CrashReport report) {
+        return new Clause(
+                clause.kind(),
+                clause.sentence(),
+                clause.node(),
+                clause.exitCode(),
+                clause.logged(),
+                key(report),
+                trace(report));
+    }
+
+    static String key(CrashReport report) {
+        String text = report.identity();
+        if (text.length() > LONGEST_KEY) {
+            text = LogLine.cut(text, LONGEST_KEY) + " %08x".formatted(text.hashCode());
+        }
+        if (report.isCodeOnly()) {
+            return CrashKey.CODE_ONLY.with(text);
+        }
+        return (report.isSpecific() ? CrashKey.SPECIFIC : CrashKey.LAST_WORDS).with(text);
+    }
+
+    private List<String> trace(CrashReport report) {
+        List<String> trace = new ArrayList<>();
+        for (LogLine line : lines.subList(Math.max(0, report.from() - LINES_BEFORE), report.to())) {
+            if (!line.text().isBlank()) {
+                trace.add(LogTemplates.printable(line.plain().replace("\t", "    "), WIDTH));
+            }
+        }
+        int omitted = trace.size() - 2 * SHOWN_AT_EACH_END;
+        if (omitted > 1) {
+            trace.subList(SHOWN_AT_EACH_END, SHOWN_AT_EACH_END + omitted).clear();
+            trace.add(SHOWN_AT_EACH_END, "(" + omitted + " more lines)");
+        }
+        return trace;
+    }
+}

@@ -1,0 +1,141 @@
+package dev.minos.system.internal.crash;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Makes crash reports from the log and the exit of one process. Immutable.
+ *
+ * <p>A user who accepts a report accepts every later one that looks alike. So where the log leaves a doubt, the reader makes
+ * two reports instead of one, and puts more into a report instead of less.
+ */
+public final class CrashReader {
+    /** A report has at most so many lines. A JVM prints up to 1,024 frames. */
+    public static final int MOST_LINES = 1200;
+
+    /** A process may log so many ordinary lines between a crash and its exit. */
+    private static final int SHUTDOWN_LINES = 50;
+
+    /** These end only a thread, so they explain no exit. */
+    private static final Pattern SURVIVABLE =
+            Pattern.compile("^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception");
+
+    private static final Pattern EXCEPTION =
+            Pattern.compile("^\\S*(Error|Exception)\\b|" + Pattern.quote(StackTrace.TRACEBACK));
+
+    private final List<String> log;
+    private final Predicate<String> isCrashLine;
+    private final List<CrashReport> logged = new ArrayList<>();
+
+    /** @param log lines without colours */
+    public CrashReader(List<String> log, Predicate<String> isCrashLine) {
+        this.log = List.copyOf(log);
+        this.isCrashLine = isCrashLine;
+        int next = 0;
+        while (next < log.size()) {
+            next = isCrashLine.test(log.get(next)) ? add(traceAt(next).report()) : next + 1;
+        }
+    }
+
+    /** A shell or a parent process may repeat the signal of the previous crash. Returns the end of the report. */
+    private int add(CrashReport report) {
+        Optional<CrashReport> repeated = Signal.namedIn(report.message())
+                .filter(signal -> report.isCodeOnly())
+                .flatMap(signal -> explaining(signal.exitCode(), report.from()))
+                .filter(last -> !last.isCodeOnly());
+        repeated.ifPresentOrElse(
+                last -> logged.set(
+                        logged.size() - 1,
+                        new CrashReport("", last.message(), last.frames(), last.from(), report.to())),
+                () -> logged.add(report));
+        return report.to();
+    }
+
+    /** The crashes that crash lines announce, whether or not the process survived them. */
+    public List<CrashReport> logged() {
+        return List.copyOf(logged);
+    }
+
+    /** The crash with which the process ended. It is one of {@link #logged} if that explains the exit. */
+    public CrashReport ofExit(int code) {
+        return explaining(code, log.size()).orElseGet(() -> unannounced(code));
+    }
+
+    /** The stack trace with which the log ends, as an uncaught exception does. */
+    public Optional<CrashReport> closingTrace() {
+        return lastTrace()
+                .filter(trace -> log.subList(trace.to(), log.size()).stream()
+                        .allMatch(line -> line.isBlank() || line.startsWith("Node.js v")));
+    }
+
+    private Optional<CrashReport> explaining(int code, int end) {
+        if (logged.isEmpty()) {
+            return Optional.empty();
+        }
+        CrashReport last = logged.get(logged.size() - 1);
+        boolean isLast = traceAt(last.from()).dumpsState()
+                || (end - last.to() <= SHUTDOWN_LINES
+                        && LastWords.of(log.subList(0, end), last.to()).isEmpty());
+        boolean isFatal = !SURVIVABLE.matcher(log.get(last.from())).find();
+        return isLast && isFatal && fits(code, last) ? Optional.of(last) : Optional.empty();
+    }
+
+    /** A program chooses to exit or to abort. Any other signal has nothing to do with words that do not name it. */
+    private static boolean fits(int code, CrashReport report) {
+        Optional<Signal> signal = Signal.ofExit(code).filter(one -> one != Signal.SIGABRT);
+        return signal.isEmpty() || signal.equals(Signal.namedIn(report.message()));
+    }
+
+    private CrashReport unannounced(int code) {
+        String exit = "code " + code
+                + Signal.ofExit(code).map(signal -> " (" + signal + ")").orElse("");
+        CrashReport silence = new CrashReport(exit, "", List.of(), log.size(), log.size());
+        Optional<CrashReport> last = lastTrace();
+        List<Integer> words = LastWords.of(log, last.map(CrashReport::to).orElse(0));
+        CrashReport trace =
+                last.filter(one -> log.size() - one.to() <= LastWords.REACH).orElse(silence);
+        String said = words.stream().map(i -> log.get(i).strip()).collect(Collectors.joining(" | "));
+        CrashReport report = new CrashReport(
+                exit,
+                trace.message() + (trace.message().isEmpty() || said.isEmpty() ? "" : " | ") + said,
+                trace.frames(),
+                words.stream().reduce(trace.from(), Math::min),
+                log.size());
+        boolean isDump = !trace.frames().isEmpty()
+                && logged.isEmpty()
+                && traceAt(trace.from()).dumpsState();
+        return isDump || fits(code, report) ? report : silence;
+    }
+
+    private Optional<CrashReport> lastTrace() {
+        Optional<CrashReport> last = logged.stream().reduce((earlier, later) -> later);
+        for (int i = Math.max(0, log.size() - MOST_LINES); i < log.size(); i++) {
+            int first = last.map(CrashReport::to).orElse(0);
+            if (i >= first && TraceFormat.frameAt(log, i).isPresent()) {
+                last = Optional.of(traceAt(messageBefore(i, first)).report());
+            }
+        }
+        return last;
+    }
+
+    /** A message may have several lines. Ruby prints it in the line of the first frame. */
+    private int messageBefore(int frame, int first) {
+        if (!StackTrace.isIndented(log.get(frame))) {
+            return frame;
+        }
+        for (int i = frame - 1; i >= Math.max(first, frame - StackTrace.LEAD); i--) {
+            if (EXCEPTION.matcher(log.get(i)).find()) {
+                return i;
+            }
+        }
+        return Math.max(first, frame - 1);
+    }
+
+    private StackTrace traceAt(int index) {
+        return new StackTrace(log, index, isCrashLine);
+    }
+}

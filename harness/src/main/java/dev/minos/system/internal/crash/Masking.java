@@ -1,0 +1,47 @@
+package dev.minos.system.internal.crash;
+
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Removes from a message what differs between two occurrences of one crash: times, numbers, directories and threads. */
+final class Masking {
+    private static final Pattern THREAD =
+            Pattern.compile("(?<=[Tt]hread) (\"[^\"]*\"|'[^']*'( \\(\\d+\\))?)| \\(core dumped\\)");
+
+    private static final Pattern DIRECTORY = Pattern.compile("[\\w.~-]*+/[^\\s\"',;()]*/");
+
+    /** Months and weekdays, and single characters, which parsers quote from their input. */
+    private static final Pattern VALUE = Pattern.compile(
+            "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun|AM|PM)\\b|'.'"
+                    + "|(?<=:\\d\\d\\.\\d{3} )[A-Z]{1,3}[TC]\\b");
+
+    private static final Pattern NUMBER = Pattern.compile("(?<![\\w.:+/@-])(?=[\\w.:+/@-]*\\d)[\\w.:+/@-]++");
+    private static final Pattern NUMBERS = Pattern.compile("#[#\\s,]*#");
+    private static final Pattern SPACE = Pattern.compile("[\\p{Cntrl}\\s]+");
+
+    private static final Pattern PLACE = Pattern.compile(
+            "\\b[\\w-]++\\.(c|cc|cpp|h|go|rs|py|rb|js|ts|pl|pm|lua|php|erl|exs?|ml|hs|zig|nim|cs|swift|tcl|sh)"
+                    + "(:|\\(|\"?[,:]? (on )?line )\\d+");
+
+    private Masking() {}
+
+    static String of(String message) {
+        String text = THREAD.matcher(message).replaceAll("");
+        text = DIRECTORY.matcher(text).replaceAll("");
+        text = VALUE.matcher(text).replaceAll("0");
+        text = NUMBER.matcher(text).replaceAll("#");
+        text = NUMBERS.matcher(text).replaceAll("#");
+        return SPACE.matcher(text).replaceAll(" ").strip();
+    }
+
+    /** The first source lines that a message names, as a suffix. Without frames, nothing else tells two places apart. */
+    static String places(String message) {
+        return PLACE.matcher(message)
+                .results()
+                .limit(StackTrace.TOP_FRAMES)
+                .map(MatchResult::group)
+                .map(place -> " @ " + place)
+                .collect(Collectors.joining());
+    }
+}

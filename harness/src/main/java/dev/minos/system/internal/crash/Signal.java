@@ -1,0 +1,41 @@
+package dev.minos.system.internal.crash;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The signals of which a crashing program dies. */
+enum Signal {
+    SIGSEGV(11, "Segmentation fault|: SEGV"),
+    SIGBUS(7, "Bus error"),
+    SIGILL(4, "Illegal instruction"),
+    SIGFPE(8, "Floating point exception"),
+    SIGABRT(6, "(^|\\d )Aborted"),
+    SIGKILL(9, "\\d Killed");
+
+    private static final int FIRST_EXIT_CODE = 128;
+
+    private final int number;
+    private final Pattern words;
+
+    Signal(int number, String description) {
+        this.number = number;
+        this.words = Pattern.compile("(" + name() + "|signal:? " + number + "|" + description + ")\\b");
+    }
+
+    static Optional<Signal> namedIn(String text) {
+        return Arrays.stream(values())
+                .filter(signal -> signal.words.matcher(text).find())
+                .findFirst();
+    }
+
+    static Optional<Signal> ofExit(int code) {
+        return Arrays.stream(values())
+                .filter(signal -> signal.exitCode() == code)
+                .findFirst();
+    }
+
+    int exitCode() {
+        return FIRST_EXIT_CODE + number;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.minos.system.internal.crash;
+
+import dev.minos.system.internal.crash.TraceFormat.Frame;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the message that begins at a line of a log, with its frames and causes. Belongs to one thread. */
+final class StackTrace {
+    static final int TOP_FRAMES = 4;
+
+    /** So many lines may precede the first frame. A native program prints its advice and its state first. */
+    static final int LEAD = 10;
+
+    private static final int NATIVE_LEAD = 60;
+
+    /** Python prints the innermost frame last, and then the message. */
+    static final String TRACEBACK = "Traceback (most recent call last)";
+
+    private static final Pattern DETAIL =
+            Pattern.compile("^\\[signal |^\\s+panic: |^\\s+what\\(\\): |^# +(SIG|Internal Error)"
+                    + "| crashed by signal: |# ==> |Guru Meditation: |Failing assertion: |^SIG[A-Z]+: ");
+
+    private static final Pattern CAUSE =
+            Pattern.compile("^Caused by: |^\\s+\\[cause]: |^ ---> |^\\S+:\\d+:in [`'].*': ");
+    private static final Pattern CHAIN = Pattern.compile("^(The above exception was|During handling of the above)");
+    private static final Pattern FILLER = Pattern.compile("^(Backtrace:|addr2line: |created by |note: |}$)");
+    private static final Pattern CARETS = Pattern.compile("\\s*\\^+");
+
+    /** Rust and glibc name the place in the first line. */
+    private static final Pattern PLACE =
+            Pattern.compile(" panicked at (?:'.*', )?(?:/\\S*/)?(\\S+:\\d+):\\d+|:\\d+: (.+): Assertion `");
+
+    private final List<String> log;
+    private final int from;
+    private final List<String> messages = new ArrayList<>();
+
+    /** The frames of each exception of a chain, the innermost first. */
+    private final List<List<Frame>> stacks = new ArrayList<>(List.of(new ArrayList<>()));
+
+    private @Nullable TraceFormat format;
+    private boolean isInTraceback;
+    private boolean expectsTraceback = true;
+    private int to;
+
+    StackTrace(List<String> log, int from, Predicate<String> isCrashLine) {
+        this.log = log;
+        this.from = from;
+        this.to = from + 1;
+        if (!take(from) || (messages.isEmpty() && !isInTraceback)) {
+            messages.add(log.get(from));
+        }
+        for (int i = from + 1; i < log.size() && i - from < CrashReader.MOST_LINES; i++) {
+            String line = log.get(i);
+            if (take(i)) {
+                to = i + 1;
+            } else if (isCrashLine.test(line) || endsAt(i)) {
+                break;
+            }
+        }
+    }
+
+    static boolean isIndented(String line) {
+        return !line.isBlank() && Character.isWhitespace(line.charAt(0));
+    }
+
+    private boolean endsAt(int index) {
+        if (format == null) {
+            return index - from > NATIVE_LEAD;
+        }
+        // In Go, the other goroutines follow an empty line. Another thread may log a line amid any stack.
+        boolean mayBeAmid = (format.dumpsState() || format == TraceFormat.RUST) && index - to < 2;
+        return log.get(index).isBlank() ? format == TraceFormat.GO : !mayBeAmid;
+    }
+
+    /** Returns whether the line belongs to this trace. */
+    private boolean take(int index) {
+        String line = log.get(index);
+        boolean isNear = format != null || index - to < LEAD;
+        if (line.contains(TRACEBACK)) {
+            return isNear && beginTraceback();
+        }
+        boolean isCause = isNear && CAUSE.matcher(line).find();
+        if (isCause) {
+            stacks.add(new ArrayList<>());
+            messages.add(line);
+        }
+        Optional<Frame> frame = format == null ? TraceFormat.frameAt(log, index) : format.frame(log, index);
+        if (frame.isPresent() && (isNear || frame.get().format() == TraceFormat.NATIVE)) {
+            format = frame.get().format();
+            expectsTraceback = false;
+            List<Frame> stack = stacks.get(stacks.size() - 1);
+            stack.add(isInTraceback ? 0 : stack.size(), frame.get());
+            return true;
+        }
+        return isCause || takeText(index);
+    }
+
+    private boolean beginTraceback() {
+        if (!expectsTraceback) {
+            return false;
+        }
+        // The line before it names only the thread.
+        messages.removeIf(message -> message.startsWith("Exception in thread ") && message.endsWith(":"));
+        stacks.add(new ArrayList<>());
+        isInTraceback = true;
+        return true;
+    }
+
+    private boolean takeText(int index) {
+        String line = log.get(index);
+        boolean endsTraceback = isInTraceback && format != null && !line.isBlank() && !isIndented(line);
+        boolean followsPlace = index == from + 1
+                && log.get(from).endsWith(":")
+                && PLACE.matcher(log.get(from)).find();
+        if (endsTraceback
+                || followsPlace
+                || (format == null && DETAIL.matcher(line).find())) {
+            isInTraceback = false;
+            messages.add(line);
+            return true;
+        }
+        if (CHAIN.matcher(line).find()) {
+            expectsTraceback = true;
+            return true;
+        }
+        boolean isSource = format == TraceFormat.RUBY
+                && index + 1 < log.size()
+                && CARETS.matcher(log.get(index + 1)).matches();
+        return isSource
+                || ((format != null || index == to)
+                        && (isIndented(line) || FILLER.matcher(line).find()));
+    }
+
+    boolean dumpsState() {
+        return format != null && format.dumpsState();
+    }
+
+    CrashReport report() {
+        List<String> frames =
+                stacks.stream().flatMap(stack -> top(stack).stream()).toList();
+        Matcher place = PLACE.matcher(log.get(from));
+        if (frames.isEmpty() && place.find()) {
+            frames = List.of(place.group(place.group(1) == null ? 2 : 1));
+        }
+        return new CrashReport(
+                "", String.join(" | ", messages.stream().map(String::strip).toList()), frames, from, to);
+    }
+
+    private static List<String> top(List<Frame> stack) {
+        List<Frame> own = stack.stream().filter(Frame::isOwn).toList();
+        return IntStream.range(0, own.size())
+                .mapToObj(i -> own.get(i).name() + (i == 0 ? own.get(i).line() : ""))
+                .distinct()
+                .limit(TOP_FRAMES)
+                .toList();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.minos.system.internal.crash;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The table of runtimes: how each announces a crash and prints its stack. A pattern that starts with plain text is faster. */
+public enum TraceFormat {
+    JVM(
+            List.of(
+                    "^Exception in thread ",
+                    "java\\.lang\\.(?<=\\bjava.lang.)(OutOfMemoryError|StackOverflowError|AssertionError|NoClassDefFoundError|VirtualMachineError)",
+                    "Terminating with exit status "),
+            // .NET prints the same frames.
+            "\\h+at (?:[^\\s(]*/)?(?<function>[^\\s(/]+)\\((?<file>)(?<line>)",
+            "[ /](java|javax|jdk|sun|kotlin|scala|clojure|System)\\.|Preconditions\\."),
+    JVM_FAULT(
+            List.of("A fatal error has been detected by the Java Runtime Environment"),
+            "# [CVJj] +(?:\\d+%? c\\d )?(?:\\[\\S+] +)?(?<function>[^\\s(]+?)(?:\\+0x\\w+)?[\\s(](?<file>)(?<line>)",
+            "\\[libc[.-]"),
+    GO(
+            List.of("^panic: ", "^fatal error: ", ": panic serving "),
+            "(?<function>\\S+)\\([^()\\n]*\\)\\n\\h+\\S.*\\.(?:go|s):\\d(?<file>)(?<line>)",
+            "^(panic\\(|(runtime|internal|sync|log|reflect|net|bytes|strings|encoding|sort|slices)[./])"
+                    + "|/(zap|capnslog|logrus|zerolog|glog|klog)[./]|\\.(Panic|Fatal)f?\\("),
+    /** A frame without a position comes from a build without debug information, in which inlining hides the place. */
+    RUST(
+            List.of(" panicked at "),
+            "\\h+\\d+: +(?:0x\\w+ - )?(?<function>.+)\\n\\h+at (?<file>.+?):(?<line>\\d+)",
+            "at /rustc/|/rustlib/|libc.start"),
+    PYTHON(
+            List.of("^Fatal Python error: "),
+            "[ |]+File \"(?<file>.+)\", line (?<line>\\d+)(?:,? in )?(?<function>.*)",
+            "/lib(64)?/python[\\d.]+/(?!\\w+-packages)|\"<frozen "),
+    NODE_JS(
+            List.of(),
+            "\\h+at (?:async )?(?:(?<function>.+?) \\()?(?<file>.+?):(?<line>\\d+):\\d+",
+            "[ (](node:|ext:|internal/)"),
+    RUBY(
+            List.of(" terminated with exception \\(report_on_exception", ": \\[BUG] "),
+            "(?:\\h+from )?(?<file>\\S+):(?<line>\\d+):in [`'](?<function>[^']+)'",
+            "/lib/ruby/\\d|<internal:"),
+    SANITIZER(
+            List.of("==ERROR: AddressSanitizer: "),
+            "\\h*#\\d+ +0x\\w+ in (?<function>[^\\s(]+)(?<file>)(?<line>)",
+            " in (__|_start)"),
+    /** C and C++ with glibc's backtrace, and what a shell says of a child that a signal has ended. */
+    NATIVE(
+            List.of(
+                    "SIG(?<=\\bSIG)(SEGV|BUS|ABRT|ILL)\\b",
+                    "out of memory(?<=\\bout of memory)\\b",
+                    ": Assertion `.*' failed\\.",
+                    "^terminate called ",
+                    " crashed by signal: \\d",
+                    "^(\\S+: line \\d+: +\\d+ )?(Segmentation fault|Bus error|Illegal instruction|Floating point exception)\\b",
+                    "^(\\S+: line \\d+: +\\d+ Aborted |Aborted \\(core dumped\\))"),
+            "[^(\\n]*\\((?<function>.+?)(?:\\+0x\\w+)?\\) ?\\[0x\\w+](?<file>)(?<line>)",
+            "libc[._-]|libpthread|linux-vdso|\\((__|_start|abort|raise|gsignal)|(?i:stack_?trace|fatal_signal|sigsegv)");
+
+    /** Only its line tells such a function from the others of its file. */
+    private static final Pattern ANONYMOUS =
+            Pattern.compile("^$|<(anonymous|module|lambda|main)>|_onTimeout|\\{closure");
+
+    /** The hashes in Rust's symbols change with every build. */
+    private static final Pattern HASH = Pattern.compile("\\[\\p{XDigit}{8,}]|::h\\p{XDigit}{16}");
+
+    @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
+    private final List<String> crashLines;
+
+    private final Pattern frame;
+    private final Pattern library;
+
+    /**
+     * @param crashLines what only a line of a crash contains
+     * @param frame the start of a line, which is followed by the next line; a group is empty if it is not needed
+     * @param library what a frame contains that is not the store's own
+     */
+    TraceFormat(List<String> crashLines, String frame, String library) {
+        this.crashLines = crashLines;
+        this.frame = Pattern.compile(frame);
+        this.library = Pattern.compile(library);
+    }
+
+    /** @param line the suffix of the name if this is the top frame; mostly empty, so that an edit above it changes nothing */
+    record Frame(TraceFormat format, String name, String line, boolean isOwn) {}
+
+    public static List<Pattern> crashLines() {
+        return Arrays.stream(values())
+                .flatMap(format -> format.crashLines.stream())
+                .map(Pattern::compile)
+                .toList();
+    }
+
+    static Optional<Frame> frameAt(List<String> log, int index) {
+        return Arrays.stream(values())
+                .flatMap(format -> format.frame(log, index).stream())
+                .findFirst();
+    }
+
+    Optional<Frame> frame(List<String> log, int index) {
+        String line = log.get(index);
+        Matcher found = frame.matcher(line + "\n" + (index + 1 < log.size() ? log.get(index + 1) : ""));
+        if (!found.lookingAt()) {
+            return Optional.empty();
+        }
+        String function = Objects.requireNonNullElse(found.group("function"), "");
+        String file = found.group("file").substring(found.group("file").lastIndexOf('/') + 1);
+        return Optional.of(new Frame(
+                this,
+                (HASH.matcher(function).replaceAll("") + " " + file).strip(),
+                ANONYMOUS.matcher(function).find() ? ":" + found.group("line") : "",
+                !library.matcher(found.group()).find()));
+    }
+
+    /** Whether a dump of threads, registers or statistics follows the stack, and then the end of the process. */
+    boolean dumpsState() {
+        return this == GO || this == NATIVE || this == SANITIZER || this == JVM_FAULT;
+    }
+}

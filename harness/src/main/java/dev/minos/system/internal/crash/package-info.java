@@ -1,0 +1,8 @@
+/**
+ * Reads crashes from the log and the exit of a process. Start with {@code CrashReader}; {@code TraceFormat} is the table of
+ * runtimes. Nothing here knows of faults, or decides whether a crash is excused.
+ */
+@NullMarked
+package dev.minos.system.internal.crash;
+
+import org.jspecify.annotations.NullMarked;

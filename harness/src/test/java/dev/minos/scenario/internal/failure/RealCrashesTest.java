@@ -1,0 +1,217 @@
+package dev.minos.scenario.internal.failure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.internal.life.ExitRule;
+import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.ProcessEvent.Kind;
+import dev.minos.scenario.Clause;
+import dev.minos.system.LogRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Judges what real programs printed when they crashed. The script {@code record} beside the outputs makes them. */
+final class RealCrashesTest {
+    private static final Path OUTPUTS = Path.of("src/test/resources/dev/minos/system/internal/crash");
+
+    /** The patterns are those of the shipped system files. */
+    private static final LogRules RULES = LogRules.general()
+            .with(
+                    List.of(Pattern.compile("BUG REPORT START|\\bPANIC: |(got|terminated by) signal (6|7|11)\\b")),
+                    List.of());
+
+    @TempDir
+    private Path nodes = Path.of("");
+
+    private List<String> excused = List.of();
+
+    /** @param code 0 if the process survived */
+    private record Output(String log, int code) {
+        static Output of(String name) throws IOException {
+            Path prefix = OUTPUTS.resolve(name);
+            try (Stream<Path> files = Files.list(prefix.getParent())) {
+                Path file = files.filter(one -> one.toString().startsWith(prefix + "."))
+                        .findFirst()
+                        .orElseThrow();
+                return new Output(
+                        Files.readString(file),
+                        Integer.parseInt(file.getFileName().toString().split("\\.")[1]));
+            }
+        }
+
+        Output after(String earlier) {
+            return new Output(earlier + log, code);
+        }
+
+        /** The same crash in another directory, month and process, after other lines. */
+        Output onAnotherDay() {
+            String moved = log.replaceAll("/tmp/store[.\\w]*", "/srv/other/place")
+                    .replace("Jan", "Feb")
+                    .replaceAll("\\b0x", "0x1")
+                    .replaceAll("\\b\\d{5}\\b", "77");
+            return new Output(moved, code).after("became the leader\n12:00:01 ERROR cannot connect to n2\n");
+        }
+    }
+
+    static List<String> programs() throws IOException {
+        try (Stream<Path> all = Files.list(OUTPUTS)) {
+            return all.map(path -> path.getFileName().toString())
+                    .filter(name -> name.contains("-") && !name.startsWith("silent"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void twoPlacesAreTwoCrashesAndOnePlaceIsOne(String program) throws IOException {
+        Output replay = Output.of(program + "/replay");
+        FailureKind first = only(replay);
+        assertNotEquals(first.key(), only(Output.of(program + "/compact")).key());
+        assertEquals(first.key(), only(replay.onAnotherDay()).key());
+        assertTrue(program.startsWith("other") || first.key().startsWith("crashed/"), first::key);
+        assertTrue(only(replay.after("opened the log\n")).trace().size() > 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            stores/redis-assert           ; crashed/.*is not true in debugCommand < call.*
+            stores/redis-panic            ; crashed/.*DEBUG PANIC.* in debugCommand < call.*
+            stores/redis-segfault         ; crashed/.*crashed by signal.* in debugCommand < call.*
+            stores/etcd-zap-database      ; crashed/panic: failed to recover .*NewServer < .*StartEtcd.*
+            stores/etcd-capnslog-database ; crashed/panic: recovering backend .*NewServer < .*StartEtcd.*
+            stores/etcd-zap-wal           ; last-words/code 1: .*crc mismatch.*
+            stores/etcd-capnslog-wal      ; last-words/code 1: # C . etcdmain: walpb: crc mismatch
+            stores/postgres-checkpoint    ; crashed/.*PANIC: could not locate a valid checkpoint record
+            stores/postgres-lock          ; last-words/code 1: .*lock file "postmaster.pid" is empty
+            stores/postgres-segfault      ; code-only/.*checkpointer.*Segmentation fault
+            stores/mariadb-segfault       ; crashed/.*got signal.* in _Z26handle_connections.*
+            stores/zookeeper-path         ; crashed/code 1: java.lang.StringIndex.* in \\S+doWarnForRelativePath.*
+            silent-dash/replay            ; code-only/Segmentation fault
+            silent-bash/replay            ; code-only/.*Segmentation fault.*
+            """)
+    void aStoreIsKnownByWhatItSaid(String name, String expected) throws IOException {
+        String key = only(Output.of(name)).key();
+        assertTrue(key.matches(expected), key);
+        assertEquals(key, only(Output.of(name).onAnotherDay()).key());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java-thread", "python-thread", "rust-thread", "ruby-thread", "go-handler"})
+    void anExceptionThatTheNodeSurvivesHidesNoLaterCrash(String program) throws IOException {
+        Output survived = Output.of(program + "/replay");
+        List<Output> crashes = new ArrayList<>(List.of(new Output("", 139), Output.of("silent-dash/replay")));
+        for (String other : programs()) {
+            if (other.startsWith(program.split("-")[0]) || other.startsWith("c-")) {
+                crashes.add(Output.of(other + "/compact"));
+            }
+        }
+        // Ruby prints the cause of an exception just as it prints the next one.
+        String earlier = survived.log + (program.startsWith("ruby") ? "serving\n" : "");
+        for (Output later : crashes) {
+            assertEquals(Set.of(only(survived), only(later)), Set.copyOf(kinds("line", later.after(earlier))));
+        }
+        assertEquals(2, kinds("line", new Output(survived.log, 1)).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java-main", "python-main", "rust-main", "ruby-main", "go-nil", "node-main", "node-system", "c-assert"})
+    void aCrashIsTheSameDuringAStopAndAfterThePeersAreBack(String program) throws IOException {
+        Output crash = Output.of(program + "/replay");
+        assertEquals(List.of(only(crash)), kinds("sigterm line", crash));
+        assertEquals(List.of(only(crash)), kinds("started cut_off reconnected line", crash));
+        assertEquals(List.of(), excused);
+    }
+
+    @Test
+    void anExceptionThatWasLoggedBeforeAStopIsNoCrash() throws IOException {
+        assertEquals(List.of(), kinds("line sigterm", Output.of("python-main/replay")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "started cut_off line reconnected, panic: alone",
+        "started cut_off reconnected line, panic: timed out waiting for a quorum",
+        "started cut_off reconnected line, cannot reach n2",
+        "met_error line, cannot write the log"
+    })
+    void theVerdictQuotesWhatItExcuses(String life, String words) throws IOException {
+        assertEquals(List.of(), kinds(life, new Output(words + "\n", 2)));
+        assertFalse(excused.isEmpty());
+        excused.forEach(clause -> assertTrue(clause.endsWith(words + ")"), clause));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"silent-dash/replay", "stores/redis-segfault", "go-nil/replay", "c-sanitizer/replay"})
+    void aSegmentationFaultBehindAPipeIsNeverExcused(String name) throws IOException {
+        Output crash = Output.of(name);
+        assertEquals(List.of(only(crash)), kinds("met_error line", new Output(crash.log, 0)));
+    }
+
+    @Test
+    void aLastLineThatEveryFailureSharesIsNotTheWholeKey() throws IOException {
+        Output farewell = new Output("12:00:02 INFO closing\n12:00:02 ERROR Aborting\n", 1);
+        assertNotEquals(
+                only(farewell.after("12:00:01 ERROR no index\n")), only(farewell.after("12:00:01 ERROR no log\n")));
+        assertEquals(
+                "code-only/code 1", only(new Output("listening on port 7\n", 1)).key());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node-main, exit/1, true", "rust-main, exit/101, true", "go-nil, exit/2, false"})
+    void aReleasedKeyMatchesWhatItDidAndNoMore(String program, String key, boolean matches) throws IOException {
+        assertEquals(
+                matches, only(Output.of(program + "/replay")).releasedKeys().contains(key));
+    }
+
+    private FailureKind only(Output output) throws IOException {
+        List<FailureKind> kinds = kinds("line", output);
+        assertEquals(
+                1,
+                kinds.size(),
+                () -> kinds.stream().map(FailureKind::key).toList().toString());
+        return kinds.get(0);
+    }
+
+    /** @param life the events of the node, among which {@code line} stands for the output */
+    private List<FailureKind> kinds(String life, Output output) throws IOException {
+        Path log =
+                Files.writeString(Files.createDirectories(nodes.resolve("n1")).resolve("node.log"), output.log);
+        List<ProcessEvent> events = new ArrayList<>();
+        long bytes = 0;
+        for (String word : ("started " + life + (output.code == 0 ? "" : " exited")).split(" ")) {
+            if (word.equals("line")) {
+                bytes = Files.size(log);
+            } else {
+                events.add(new ProcessEvent(
+                        Kind.valueOf(word.toUpperCase(Locale.ROOT)), events.size(), bytes, output.code, "fault"));
+            }
+        }
+        CrashScan scan = new CrashScan(nodes, RULES, node -> events);
+        List<Clause> failures = new ArrayList<>(scan.crashes(List.of("n1")).values());
+        excused = new ArrayList<>(scan.excused());
+        for (var exit : ExitRule.ofExits(events).entrySet()) {
+            if (exit.getValue().isCrash()) {
+                failures.addAll(scan.ended("n1", output.code));
+            } else if (exit.getValue().verdict() == ExitRule.Verdict.EXCUSED) {
+                scan.excused("n1", exit.getKey()).ifPresent(excused::add);
+            }
+        }
+        return StoreFailures.kinds(failures, nodes);
+    }
+}
