@@ -2,6 +2,7 @@ package dev.minos.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.fault.internal.kind.Impact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -248,7 +249,7 @@ public record Plan(List<Step> steps) {
                 // It is held until healing begins, which may take long.
                 long healing = entry.path("begun").asLong(entry.path("time").asLong());
                 steps.add(step(begun, healing, line, stoppedNanos));
-            } else if (entry.path("phase").asText().equals("installed")) {
+            } else if (entry.path("phase").asText().equals("installed") || hasRestarted(entry)) {
                 installed.put(id, entry);
             }
         }
@@ -256,6 +257,12 @@ public record Plan(List<Step> steps) {
             steps.add(step(neverHealed, last, line, stoppedNanos));
         }
         return new Plan(steps);
+    }
+
+    /** A restart has evidence once it has ended a node, even if it is logged as failed because the node did not return. */
+    private static boolean hasRestarted(JsonNode entry) {
+        return !entry.path("evidence").isEmpty()
+                && Impact.of(entry.path("fault").asText()) == Impact.RESTARTS;
     }
 
     private static Step step(JsonNode installed, long endNanos, BinaryOperator<String> line, long stoppedNanos) {

@@ -65,7 +65,7 @@ final class KnownFindingsIT {
         Files.writeString(home.resolve("store.py"), STORE);
         Path system = Files.writeString(home.resolve("store.yaml"), SYSTEM.replace("{here}", home.toString()));
         Path known = Files.createFile(home.resolve("known.yaml"));
-        Set<String> left = new HashSet<>(Set.of("data [\"kill\"]", "data [\"pause\"]", "crash [\"kill\"]"));
+        Set<String> left = new HashSet<>(Set.of("data [\"kill\"]", "data [\"pause\"]", "crash"));
 
         // Nothing is shrunk, so a bug may come up again with fewer faults or another symptom.
         for (int night = 1; night <= 10 && !left.isEmpty(); night++) {
@@ -78,12 +78,20 @@ final class KnownFindingsIT {
             assertEquals(
                     1, Main.execute(new PrintWriter(json), new PrintWriter(said), line.split(" ")), said::toString);
 
-            JsonNode finding = new ObjectMapper().readTree(json.toString()).at("/findings/0");
-            left.remove((finding.path("key").asText().contains("closed twice") ? "crash " : "data ")
-                    + finding.path("faults"));
-            Path run = out.resolve("search-store").resolve(finding.path("run").asText());
-            String entry = Files.readString(run.resolve("known.yaml")).replace("\"\"", "reported");
-            Files.writeString(known, entry, StandardOpenOption.APPEND);
+            Set<String> runs = new HashSet<>();
+            for (JsonNode finding : new ObjectMapper().readTree(json.toString()).path("findings")) {
+                if (finding.path("key").asText().contains("closed twice")) {
+                    assertTrue(left.remove("crash"), "an accepted crash came back as new");
+                } else {
+                    left.remove("data " + finding.path("faults"));
+                }
+                runs.add(finding.path("run").asText());
+            }
+            for (String run : runs) {
+                String entries = Files.readString(out.resolve("search-store/" + run + "/known.yaml"));
+                assertTrue(entries.contains("reproduction:"), entries);
+                Files.writeString(known, entries.replace("\"\"", "reported"), StandardOpenOption.APPEND);
+            }
         }
         assertTrue(left.isEmpty(), left + " never came up after " + Files.readString(known));
     }

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.MinosVersion;
+import dev.minos.scenario.internal.failure.CrashKey;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -134,12 +136,29 @@ public record Entry(
      * @param countsFor the {@link Finding#run} of its finding; empty if it has none
      * @param known the names of all known findings that its workloads showed
      * @param cleared the earlier or known findings whose scenario it ran and passed, by their {@link Finding#id}
+     * @param findings each finding that it counts for, as its key followed by its run
+     * @param covered its failures that known findings covered
      */
     public record Results(
             List<Outcome> workloads,
             String countsFor,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> known,
-            List<String> cleared) {}
+            List<String> cleared,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> findings,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Covered> covered) {}
+
+    /**
+     * @param faults the kinds of fault in the episode
+     * @param broad whether the entry has only the key that 0.5.0 gave the failure
+     */
+    public record Covered(String entry, String key, List<String> faults, boolean broad) {}
+
+    /**
+     * @param struck the kinds of fault in a finding's episode
+     * @param settings the node options that the search had changed, each as {@code NAME=VALUE}
+     * @param trace the log around its crash
+     */
+    public record Details(List<String> releasedKeys, List<String> struck, List<String> settings, List<String> trace) {}
 
     /** @param reason why the workload did not pass; empty if it did */
     public record Outcome(String workload, String conclusion, String reason) {}
@@ -175,23 +194,34 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> symptoms,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> faults,
             boolean minimal,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String known) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String known,
+            Details details) {
         public Finding {
-            // Earlier releases stored neither symptoms nor faults.
+            // Earlier releases stored no symptoms, faults or details.
             if (symptoms.isEmpty()) {
                 symptoms = List.of(key);
                 faults = FaultKinds.ofPlan(reproduction.withoutFaults() ? List.of() : reproduction.plan());
             }
+            details = Objects.requireNonNullElse(details, new Details(List.of(), faults, List.of(), List.of()));
         }
 
         /** Returns a name that is the same in every search. */
         @JsonProperty
         public String id() {
-            return known.isEmpty() ? "finding-%08x".formatted((key + faults).hashCode()) : known;
+            return known.isEmpty() ? "finding-%08x".formatted((key + identifyingFaults()).hashCode()) : known;
         }
 
-        boolean mayNeedOnly(List<String> kinds) {
-            return faults.containsAll(kinds) && (!minimal || kinds.containsAll(faults));
+        List<String> identifyingFaults() {
+            return Identity.is(CrashKey.SPECIFIC, key) ? List.of() : faults;
+        }
+
+        /** For grouping. It is wider than the finding's entry, since a new finding has already failed the search. */
+        Identity identity() {
+            return new Identity(symptoms, faults, null, true);
+        }
+
+        Identity.Failure failure() {
+            return new Identity.Failure(key, details.releasedKeys(), details.struck(), faults, minimal);
         }
 
         /** Only a run that failed again shows that the other kinds of fault are not needed. */
@@ -218,7 +248,8 @@ public record Entry(
                     symptoms,
                     kinds,
                     isMinimal,
-                    name);
+                    name,
+                    details);
         }
     }
 

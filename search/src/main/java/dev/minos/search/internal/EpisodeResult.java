@@ -30,18 +30,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param result that of the workload which speaks for it: one with a new symptom, or with a known one, or one that passed
  * @param symptoms those of that workload that nothing excuses
+ * @param others the other workloads that have failed too
  */
-record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult result, List<FailureKind> symptoms) {
+record EpisodeResult(
+        PlannedEpisode episode,
+        List<RunResult> all,
+        RunResult result,
+        List<FailureKind> symptoms,
+        List<EpisodeResult> others) {
     /** @param all in the order of the episode's parts */
-    static EpisodeResult of(PlannedEpisode episode, List<RunResult> all, Predicate<List<FailureKind>> areNew)
+    static EpisodeResult of(PlannedEpisode episode, List<RunResult> all, Predicate<FailureKind> isNew)
             throws IOException {
         List<EpisodeResult> each = new ArrayList<>();
         for (RunResult result : all) {
-            each.add(new EpisodeResult(episode, all, result, symptoms(episode, result)));
+            each.add(new EpisodeResult(episode, all, result, symptoms(episode, result), List.of()));
         }
-        return Collections.max(
+        EpisodeResult first = Collections.max(
                 each,
-                Comparator.comparing((EpisodeResult one) -> one.hasFailed() && areNew.test(one.symptoms))
+                Comparator.comparing(
+                                (EpisodeResult one) -> one.failures().stream().anyMatch(isNew))
                         .thenComparing(one -> one.symptoms.stream().anyMatch(FailureKind::isWrongData))
                         .thenComparing(EpisodeResult::hasFailed)
                         .thenComparing(one ->
@@ -49,6 +56,9 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                         .thenComparing(one -> hasPassed(one.result))
                         // A replay has only this workload, and large values may be why the store failed for all.
                         .thenComparing(one -> hasPassed(one.result) ? 0 : largestValue(one.result)));
+        each.remove(first);
+        each.removeIf(one -> !one.hasFailed());
+        return new EpisodeResult(episode, all, first.result, first.symptoms, each);
     }
 
     private static int largestValue(RunResult result) {
@@ -67,25 +77,13 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                 .toList();
     }
 
-    /** The other workloads that have failed too. */
-    List<EpisodeResult> otherFailures() throws IOException {
-        List<EpisodeResult> others = new ArrayList<>();
-        for (RunResult other : all) {
-            if (!other.equals(result)) {
-                others.add(new EpisodeResult(episode, all, other, symptoms(episode, other)));
-            }
-        }
-        return others.stream().filter(EpisodeResult::hasFailed).toList();
+    /** Each of these must be known for the workload to be. */
+    List<FailureKind> failures() {
+        return Symptoms.independent(symptoms);
     }
 
-    /** Returns the names of the entries that list a symptom of any workload. */
-    List<String> shown(KnownFindings known) throws IOException {
-        return Stream.concat(Stream.of(this), otherFailures().stream())
-                .flatMap(one -> one.symptoms.stream())
-                .flatMap(kind -> known.listing(kind.key()).stream())
-                .map(KnownFindings.Known::name)
-                .distinct()
-                .toList();
+    List<EpisodeResult> workloads() {
+        return Stream.concat(Stream.of(this), others.stream()).toList();
     }
 
     boolean hasFailed() {
@@ -100,17 +98,22 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
      * Its line in the journal.
      *
      * @param gap why it tested too little for its kind; null if it tested enough
-     * @param finding the one that it counts for
-     * @param names the known findings that it showed or, if it has not failed, the findings whose scenario it is
+     * @param found what each of its failures counts for
+     * @param names the findings whose scenario it is
      */
     Entry.Episode entry(
             StoreProfile profile,
             RunEvents events,
             CrashRecord crashes,
             @Nullable String gap,
-            Entry.@Nullable Finding finding,
+            List<Findings.Found> found,
             List<String> names,
             Entry.@Nullable Time time) {
+        Entry.Finding finding = found.isEmpty() ? null : found.get(0).finding();
+        List<Entry.Covered> covered = found.stream()
+                .flatMap(one -> Stream.ofNullable(one.covered()))
+                .distinct()
+                .toList();
         boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
         Stream<String> struck = events.strikes().stream()
                 .flatMap(strike -> strike.during().isEmpty()
@@ -146,8 +149,13 @@ record EpisodeResult(PlannedEpisode episode, List<RunResult> all, RunResult resu
                 new Entry.Results(
                         all.stream().map(this::outcome).toList(),
                         finding == null ? "" : finding.run(),
-                        hasFailed() ? names : List.of(),
-                        hasPassed(result) && gap == null ? names : List.of()));
+                        covered.stream().map(Entry.Covered::entry).distinct().toList(),
+                        hasPassed(result) && gap == null ? names : List.of(),
+                        found.stream()
+                                .map(one -> one.finding().key() + one.finding().run())
+                                .distinct()
+                                .toList(),
+                        covered));
     }
 
     private Entry.Outcome outcome(RunResult one) {

@@ -1,7 +1,6 @@
 package dev.minos.search.internal;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -17,7 +16,7 @@ public record FindingGroup(List<SearchRecord.Located> episodes, boolean isOutdat
     static List<FindingGroup> of(List<SearchRecord.Located> kept, Predicate<SearchRecord.Located> isOutdated) {
         List<SearchRecord.Located> bestFirst = new ArrayList<>(kept);
         bestFirst.sort(Comparator.comparing(isOutdated::test)
-                .thenComparing(one -> one.finding().faults().size())
+                .thenComparing(one -> one.finding().identifyingFaults().size())
                 .thenComparing(one -> -one.finding().reproduction().rate())
                 .thenComparing(one -> isOutdated.test(one) ? -kept.indexOf(one) : 0));
         List<FindingGroup> groups = new ArrayList<>();
@@ -39,12 +38,9 @@ public record FindingGroup(List<SearchRecord.Located> episodes, boolean isOutdat
     private boolean covers(Entry.Finding other, boolean isOld) {
         Entry.Finding own = finding();
         boolean isSameEntry = own.known().equals(other.known());
-        boolean isAlike = own.key().equals(other.key()) && other.mayNeedOnly(own.faults());
-        // An earlier finding may have been accepted since, or have recurred with another of its symptoms.
-        boolean recurs = isOld
-                && !isOutdated
-                && !Collections.disjoint(own.symptoms(), other.symptoms())
-                && (other.mayNeedOnly(own.faults()) || own.mayNeedOnly(other.faults()));
+        boolean isAlike = own.identity().covers(other.failure());
+        // An earlier finding may have been accepted since, or have recurred with more faults or a finer key.
+        boolean recurs = isOld && !isOutdated && other.identity().covers(own.failure());
         return (isSameEntry && isKnown()) || ((isSameEntry || isOld) && isAlike) || recurs;
     }
 

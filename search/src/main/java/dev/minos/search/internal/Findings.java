@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * thread, except for {@link #reproduce} and {@link #interrupt}.
  */
 final class Findings {
-    private static final String SCENARIO = "finding.yaml";
-
     /** A plan of so many faults is worth printing, and replaying as it is. */
     private static final int MAX_FAULTS = 10;
 
@@ -80,65 +79,94 @@ final class Findings {
             earlier.forEach(one -> one.faults().forEach(fault -> faults.add(fault.line())));
         }
         List<String> kinds = FaultKinds.of(faults.stream());
-        return new Triage(directory.own().groups(), known.applyingTo(kinds, run), kinds);
+        return new Triage(directory.own().groups(), known.loggedIn(run), kinds);
     }
 
-    /** The finding that an episode counts for, and whether that is still to be replayed. */
-    record Found(Entry.Finding finding, FailureKind kind, boolean needsReplays) {
+    /** The finding that a failure counts for, whether that is still to be replayed, and the entry that covers it. */
+    record Found(Entry.Finding finding, FailureKind kind, boolean needsReplays, Entry.@Nullable Covered covered) {
         boolean isNew() {
             return needsReplays && finding.known().isEmpty();
         }
     }
 
     /**
-     * Keeps a failed episode if it is the first of its finding, or differs from those that are kept.
+     * Returns what each failure of each workload counts for, the new findings first.
      *
      * @param forKnown the time that is left for showing that an episode only looks like a known finding
      */
-    Found add(EpisodeResult judged, Triage triage, Duration after, Replays.Time forKnown) throws IOException {
-        Triage.Decision decision = triage.decide(judged.symptoms());
-        FailureKind kind = decision.kind();
-        FindingGroup group = decision.group();
-        Scenario scenario = judged.episode().fitted();
-        Entry.Finding old = group == null ? recurring(scenario, decision) : null;
-        if (old != null) {
-            return new Found(old, kind, false);
-        }
-        boolean isDoubtful = forKnown.shrinks()
-                && triage.known()
-                        .listing(kind.key())
-                        .filter(entry -> !entry.faults().containsAll(triage.faults()))
-                        .isPresent();
-        boolean differs = variants.add(List.of(kind.key(), triage.faults(), scenario.nodes()));
-        if (group != null) {
-            boolean fits = group.isKnown()
-                    || (group.finding().key().equals(kind.key())
-                            && triage.faults().containsAll(group.finding().faults()));
-            boolean hasRoom = isDoubtful || group.episodes().size() < EPISODES_OF_A_FINDING;
-            if (!differs || !fits || !hasRoom || keptBytes >= FURTHER_EPISODES_BYTES) {
-                return new Found(group.finding(), kind, false);
+    List<Found> add(EpisodeResult judged, Triage triage, Duration after, Replays.Time forKnown) throws IOException {
+        List<Found> found = new ArrayList<>();
+        for (EpisodeResult workload : judged.workloads()) {
+            String suffix = found.isEmpty() ? "" : "-" + (judged.all().indexOf(workload.result()) + 1);
+            Path run = Path.of(directory.kept(judged.episode().number()) + suffix);
+            List<FailureKind> failures = new ArrayList<>(workload.failures());
+            failures.sort(Comparator.comparing(kind -> !triage.isNew(kind)));
+            for (FailureKind kind : failures) {
+                Triage current = new Triage(directory.own().groups(), triage.known(), triage.faults());
+                found.add(count(new Occurrence(kind, workload, run, after), current, forKnown));
             }
         }
-        Entry.Finding finding = record(keep(judged, decision, triage.faults(), after));
-        keepBeside(judged, new Triage(directory.own().groups(), triage.known(), triage.faults()));
-        if (group == null && decision.isKnown()) {
-            told.accept("known    " + finding.known() + ": " + finding.description());
+        found.sort(Comparator.comparing(one -> !one.isNew()));
+        return found;
+    }
+
+    /** @param run where the workload's run is moved if it is kept */
+    private record Occurrence(FailureKind kind, EpisodeResult workload, Path run, Duration after) {}
+
+    /** Keeps a failure if it is the first of its finding, or differs from those that are kept. */
+    private Found count(Occurrence failure, Triage triage, Replays.Time forKnown) throws IOException {
+        FailureKind kind = failure.kind;
+        List<String> faults = triage.faults();
+        KnownFindings.Known entry = triage.entryOf(kind).orElse(null);
+        Entry.Covered covered = entry == null
+                ? null
+                : new Entry.Covered(
+                        entry.name(),
+                        kind.key(),
+                        faults,
+                        !entry.identity().symptoms().contains(kind.key()));
+        FindingGroup group = triage.groupOf(kind).orElse(null);
+        Scenario scenario = failure.workload.episode().fitted();
+        String name = entry == null ? "" : entry.name();
+        Entry.Finding old = group == null ? recurring(scenario, Identity.Failure.of(kind, faults), name) : null;
+        if (old != null) {
+            return new Found(old, kind, false, covered);
         }
-        return new Found(finding, kind, decision.isNew() || isDoubtful);
+        boolean isDoubtful = forKnown.shrinks()
+                && entry != null
+                && !entry.identity().coversUnderAnyFault(kind.key())
+                && !entry.identity().faults().containsAll(faults);
+        boolean differs = variants.add(List.of(kind.key(), faults, scenario.nodes()));
+        if (group != null) {
+            boolean fits = group.isKnown() || group.finding().identity().covers(Identity.Failure.of(kind, faults));
+            boolean isKept =
+                    Files.exists(directory.kept(failure.workload.episode().number()));
+            boolean hasRoom = isDoubtful || (!isKept && group.episodes().size() < EPISODES_OF_A_FINDING);
+            if (!differs || !fits || !hasRoom || keptBytes >= FURTHER_EPISODES_BYTES) {
+                return new Found(group.finding(), kind, false, covered);
+            }
+        }
+        Entry.Finding finding = journal(keep(failure, triage).knownAs(name));
+        if (group == null && entry != null) {
+            told.accept("known    " + name + ": " + finding.description());
+        }
+        return new Found(finding, kind, triage.isNew(kind) || isDoubtful, covered);
     }
 
     /**
      * Records a finding of an earlier search again, if this was its scenario. Any other episode with its symptom may
      * show another bug, so it needs evidence of its own.
      */
-    private Entry.@Nullable Finding recurring(Scenario episode, Triage.Decision decision) throws IOException {
+    private Entry.@Nullable Finding recurring(Scenario episode, Identity.Failure failure, String name)
+            throws IOException {
         for (SearchRecord.Located earlier : directory.earlier().findings()) {
             Entry.Finding old = earlier.finding();
-            if (old.key().equals(decision.kind().key())
+            if (old.key().equals(failure.key())
+                    && old.identity().covers(failure)
                     && old.reproduction().failed() > 0
                     && old.reproduction().plan().equals(episode.plan().lines())
                     && Files.exists(earlier.scenario())
-                    && (decision.isKnown() || knownName(old).isEmpty())) {
+                    && knownName(old).equals(name)) {
                 told.accept("again    " + old.description());
                 return record(old);
             }
@@ -147,12 +175,15 @@ final class Findings {
     }
 
     /** Moves the episode out of the work directory, and returns it as a finding that has not been replayed. */
-    private Entry.Finding keep(EpisodeResult judged, Triage.Decision decision, List<String> faults, Duration after)
-            throws IOException {
-        RunResult episode = judged.result();
-        FailureKind kind = decision.kind();
-        long number = judged.episode().number();
-        Path run = Files.move(episode.directory(), directory.kept(number));
+    private Entry.Finding keep(Occurrence failure, Triage triage) throws IOException {
+        RunResult episode = failure.workload.result();
+        FailureKind kind = failure.kind;
+        long number = failure.workload.episode().number();
+        Path run = failure.run;
+        boolean isFirst = !Files.exists(run);
+        if (isFirst) {
+            Files.move(episode.directory(), run);
+        }
         String cause = "";
         String name = run.getFileName().toString();
         Path scenario = new RunDirectory(run).scenario();
@@ -161,29 +192,54 @@ final class Findings {
         Entry.Reproduction reproduction = new Entry.Reproduction(
                 name + "/" + scenario.getFileName(), plan, ReplayLine.command("replay", run), 0, 0, false, List.of());
         try {
-            limitSize(run);
-            counterexample = ViolationText.lines(episode.modes(), run);
+            if (isFirst) {
+                limitSize(run);
+            }
+            counterexample = kind.isWrongData() ? ViolationText.lines(episode.modes(), run) : List.of();
             Reproducer unreplayed = reproducer(run, kind, List.of());
-            reproduction = write(unreplayed.original(), run, unreplayed.nearest());
+            reproduction = write(unreplayed.original(), run, unusedScenario(run), unreplayed.nearest());
             ReportPage.write(run);
             cause = kind.isWrongData() ? ReportPage.cause(run).orElse("") : "";
         } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
             // The verdict holds without its explanation.
             told.accept("report   incomplete for episode " + number + ": " + Reason.of(e));
         }
+        Stream<FailureKind> others = Symptoms.accompanying(kind, failure.workload.symptoms())
+                .filter(other -> triage.isNew(kind) && triage.isNew(other));
         return new Entry.Finding(
                 kind.key(),
                 kind.description(),
                 episode.sentence(),
                 counterexample,
                 name,
-                after.toMillis(),
+                failure.after.toMillis(),
                 reproduction,
                 cause,
-                decision.keys(),
-                faults,
+                Stream.concat(Stream.of(kind), others)
+                        .map(FailureKind::key)
+                        .distinct()
+                        .toList(),
+                triage.faults(),
                 false,
-                "");
+                "",
+                new Entry.Details(kind.releasedKeys(), triage.faults(), settings(episode.scenario()), kind.trace()));
+    }
+
+    /** Failpoints do nothing until a fault uses them. */
+    private static List<String> settings(Scenario scenario) {
+        return scenario.nodeOptions().entrySet().stream()
+                .filter(option -> !option.getKey().equals("failpoints"))
+                .map(option -> option.getKey() + "=" + option.getValue())
+                .toList();
+    }
+
+    /** Each finding of a run is shrunk by itself, and so has its own file. */
+    private static Path unusedScenario(Path run) {
+        Path file = run.resolve("finding.yaml");
+        for (int number = 2; Files.exists(file); number++) {
+            file = run.resolve("finding-" + number + ".yaml");
+        }
+        return file;
     }
 
     private void limitSize(Path run) throws IOException {
@@ -206,39 +262,20 @@ final class Findings {
                 : Arrays.stream(children).mapToLong(Findings::bytes).sum();
     }
 
-    /**
-     * Keeps the runs of a finding's other workloads that failed in a way that no finding explains. The cause is usually the
-     * same, so they are not findings of their own.
-     */
-    private void keepBeside(EpisodeResult judged, Triage triage) throws IOException {
-        for (EpisodeResult other : judged.otherFailures()) {
-            Triage.Decision decision = triage.decide(other.symptoms());
-            if (decision.isNew()) {
-                RunResult run = other.result();
-                Path kept = Path.of(directory.kept(judged.episode().number()) + "-"
-                        + (other.all().indexOf(run) + 1));
-                told.accept("also     " + decision.kind().description() + ": " + Files.move(run.directory(), kept));
-                keptBytes += bytes(kept.toFile());
-            }
-        }
-    }
-
     /** Journals a kept episode, as known or as new. Its replays can show that it is not the known finding after all. */
     Entry.Finding record(Entry.Finding kept) throws IOException {
-        Entry.Finding finding = kept.knownAs(knownName(kept));
+        return journal(kept.knownAs(knownName(kept)));
+    }
+
+    private Entry.Finding journal(Entry.Finding finding) throws IOException {
         directory.add(Entry.of(finding));
-        Path run = directory.path().resolve(finding.run());
-        Files.writeString(run.resolve(FindingText.SNIPPET), KnownFindings.snippet(finding));
-        Files.writeString(
-                run.resolve(FindingText.SUMMARY),
-                FindingText.markdown(finding, directory.own().starts().get(0)));
+        FindingText.writeFiles(directory.own());
         return finding;
     }
 
     private String knownName(Entry.Finding finding) throws IOException {
-        return known.applyingTo(finding.faults(), directory.path().resolve(finding.run()))
-                .listing(finding.key())
-                .filter(entry -> finding.mayNeedOnly(entry.faults()))
+        return known.loggedIn(directory.path().resolve(finding.run()))
+                .covering(finding.failure())
                 .map(KnownFindings.Known::name)
                 .orElse("");
     }
@@ -268,7 +305,10 @@ final class Findings {
                     allowed.shrinks() || finding.reproduction().plan().size() > MAX_FAULTS
                             ? current.shrink(budget)
                             : current.confirm(budget);
-            return finding.replayed(write(result, run, current.nearest()), result.isReproduced(), result.minimal());
+            Path own = directory.path().resolve(finding.reproduction().scenario());
+            Path file = own.equals(new RunDirectory(run).scenario()) ? unusedScenario(run) : own;
+            return finding.replayed(
+                    write(result, run, file, current.nearest()), result.isReproduced(), result.minimal());
         } catch (IOException | RuntimeException e) {
             if (!interrupted) {
                 told.accept("replay   impossible: " + Reason.of(e));
@@ -287,11 +327,12 @@ final class Findings {
         return Reproducer.of(run, kind, earlier, new Reproducer.Workplace(setup, replaysOf(run), line -> {}));
     }
 
-    private Entry.Reproduction write(Reproduction result, Path run, List<String> nearest) throws IOException {
-        Path file = Files.writeString(run.resolve(SCENARIO), ScenarioYaml.text(result.scenario()));
+    private Entry.Reproduction write(Reproduction result, Path run, Path file, List<String> nearest)
+            throws IOException {
+        Files.writeString(file, ScenarioYaml.text(result.scenario()));
         List<String> plan = result.scenario().plan().lines();
         return new Entry.Reproduction(
-                run.getFileName() + "/" + SCENARIO,
+                run.getFileName() + "/" + file.getFileName(),
                 plan,
                 ReplayLine.of(file, run),
                 result.rate().replays(),

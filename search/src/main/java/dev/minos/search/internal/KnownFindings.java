@@ -1,7 +1,9 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.RunDirectory;
-import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.failure.CrashKey;
+import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -21,14 +23,17 @@ import org.jspecify.annotations.Nullable;
 public record KnownFindings(List<Known> entries) {
     public static final KnownFindings NONE = new KnownFindings(List.of());
 
-    /** @param log text that a node must have logged in the episode; may be empty */
-    public record Known(
+    /**
+     * @param log text that a node must have logged in the episode; may be empty
+     * @param reproduction the scenario in the entry itself. The file {@code scenario} takes its place
+     */
+    record Known(
             String name,
             String reason,
-            List<String> symptoms,
-            List<String> faults,
+            Identity identity,
             String log,
-            @Nullable Path scenario) {}
+            @Nullable Path scenario,
+            @Nullable Scenario reproduction) {}
 
     public static KnownFindings read(Path file) throws IOException {
         String text = YamlMap.textOf(file);
@@ -42,7 +47,8 @@ public record KnownFindings(List<Known> entries) {
     }
 
     private static Known entry(String name, YamlMap yaml, Path file) {
-        yaml.allowing(List.of("reason", "symptoms", "faults", "log", "scenario"));
+        yaml.allowing(
+                List.of("reason", "symptoms", "faults", "only-under", "any-cause", "log", "scenario", "reproduction"));
         if (name.isBlank() || yaml.text("reason").isBlank()) {
             throw yaml.mistake(
                     "reason", "A known finding needs a name and a reason, such as a link to its bug report.");
@@ -50,45 +56,109 @@ public record KnownFindings(List<Known> entries) {
         if (yaml.texts("symptoms").stream().allMatch(String::isBlank)) {
             throw yaml.mistake("symptoms", "'symptoms' is empty. Copy it from the finding's known.yaml.");
         }
-        List<String> faults = yaml.texts("faults");
-        for (String kind : faults) {
-            if (!FaultKinds.names().contains(kind) && !kind.startsWith("admin ")) {
-                String hint = Suggestion.of(kind, FaultKinds.names());
-                throw yaml.mistake("faults", faults.indexOf(kind), "There is no kind of fault '" + kind + "'." + hint);
-            }
-        }
         Path scenario = yaml.has("scenario") ? file.resolveSibling(yaml.text("scenario")) : null;
         if (scenario != null && !Files.isRegularFile(scenario)) {
             throw yaml.mistake("scenario", "There is no file " + scenario + ".");
         }
         String log = yaml.has("log") ? yaml.text("log") : "";
-        return new Known(name, yaml.text("reason"), yaml.texts("symptoms"), faults, log, scenario);
+        Identity identity = new Identity(
+                yaml.texts("symptoms"),
+                faults(yaml, "faults"),
+                yaml.has("only-under") ? faults(yaml, "only-under") : null,
+                (yaml.has("any-cause") && yaml.truth("any-cause")) || !log.isEmpty());
+        Scenario reproduction = yaml.has("reproduction") ? ScenarioReader.readRecorded(yaml.map("reproduction")) : null;
+        return new Known(name, yaml.text("reason"), identity, log, scenario, reproduction);
+    }
+
+    private static List<String> faults(YamlMap yaml, String key) {
+        List<String> faults = yaml.texts(key);
+        for (String kind : faults) {
+            if (!FaultKinds.names().contains(kind) && !kind.startsWith("admin ")) {
+                String hint = Suggestion.of(kind, FaultKinds.names());
+                throw yaml.mistake(key, faults.indexOf(kind), "There is no kind of fault '" + kind + "'." + hint);
+            }
+        }
+        return faults;
+    }
+
+    /** Returns a sentence for each entry that covers more, or less, than one bug. */
+    public List<String> warnings() {
+        List<String> lines = new ArrayList<>();
+        for (Known known : entries) {
+            Identity identity = known.identity;
+            String subject = "The known finding " + known.name;
+            for (String key : identity.symptoms()) {
+                if (Identity.is(CrashKey.RELEASED_LINE, key)
+                        || Identity.is(CrashKey.RELEASED_EXIT, key)
+                        || key.endsWith("/order")) {
+                    lines.add(subject + " has the broad symptom " + quoted(key) + ", which other bugs may share.");
+                }
+                if (Identity.is(CrashKey.CODE_ONLY, key) && !identity.anyCause()) {
+                    lines.add(subject
+                            + " has only an exit code, which matches nothing without 'log' or 'any-cause: true'.");
+                } else if (identity.faults().isEmpty()
+                        && identity.onlyUnder() == null
+                        && !identity.coversUnderAnyFault(key)) {
+                    lines.add(
+                            subject
+                                    + " needs no fault, so it covers its symptoms under every fault; 'only-under' limits that.");
+                }
+            }
+        }
+        return lines.stream().distinct().toList();
     }
 
     /** Returns the entry that accepts a finding, once the user has given it a reason. */
-    static String snippet(Entry.Finding finding) {
-        String symptoms = finding.symptoms().stream().map(KnownFindings::quoted).collect(Collectors.joining(", "));
-        return "\n" + finding.id() + ":\n  reason: \"\"\n  symptoms: [" + symptoms + "]\n  faults: " + finding.faults()
-                + "\n";
+    static String snippet(SearchRecord.Located located) throws IOException {
+        Entry.Finding finding = located.finding();
+        String name = finding.id();
+        List<String> lines = new ArrayList<>(List.of(
+                "reason: \"\"",
+                finding.symptoms().stream()
+                        .map(KnownFindings::quoted)
+                        .collect(Collectors.joining(", ", "symptoms: [", "]")),
+                "faults: " + finding.faults()));
+        if (finding.faults().isEmpty() && !Identity.is(CrashKey.SPECIFIC, finding.key()) && !alwaysFails(finding)) {
+            List<String> struck = finding.details().struck();
+            // The finding may be accepted again under other faults.
+            name += struck.isEmpty()
+                    ? "-no-fault"
+                    : "-" + String.join("-", struck).replace(' ', '-');
+            lines.add("only-under: " + struck + "   # delete this line to accept it under every fault");
+        }
+        if (Identity.is(CrashKey.CODE_ONLY, finding.key())) {
+            lines.add("any-cause: false   # true accepts every crash that leaves only this exit code");
+        }
+        if (Files.exists(located.scenario())) {
+            lines.add("reproduction:");
+            Files.readAllLines(located.scenario()).forEach(line -> lines.add("  " + line));
+        }
+        return "\n" + name + ":\n" + String.join("\n", lines).indent(2);
     }
 
-    private static String quoted(String text) {
+    /** No replay could tell another bug from one that always shows, without faults and with the store's own settings. */
+    private static boolean alwaysFails(Entry.Finding finding) {
+        Entry.Reproduction replayed = finding.reproduction();
+        return replayed.plan().isEmpty()
+                && replayed.failed() >= Math.max(2, replayed.replays())
+                && finding.details().settings().isEmpty();
+    }
+
+    static String quoted(String text) {
         return text.chars()
                 .mapToObj(c ->
                         c < ' ' || c > '~' ? "\\u%04x".formatted(c) : (c == '"' || c == '\\' ? "\\" : "") + (char) c)
                 .collect(Collectors.joining("", "\"", "\""));
     }
 
-    /** Returns the entries whose faults and log text a run has, the most specific first. */
-    KnownFindings applyingTo(List<String> faults, Path run) throws IOException {
+    /** Returns the entries whose log text a run has. */
+    KnownFindings loggedIn(Path run) throws IOException {
         List<Known> applying = new ArrayList<>(entries);
-        applying.removeIf(known -> !faults.containsAll(known.faults));
         Path nodes = new RunDirectory(run).nodes();
         String[] names = nodes.toFile().list();
         List<String> texts = applying.stream().map(Known::log).toList();
         List<String> unlogged = names == null ? texts : LogScan.unlogged(nodes, List.of(names), texts);
         applying.removeIf(known -> !known.log.isEmpty() && unlogged.contains(known.log));
-        applying.sort(Comparator.comparing(known -> -known.faults.size()));
         return new KnownFindings(applying);
     }
 
@@ -98,18 +168,12 @@ public record KnownFindings(List<Known> entries) {
         return files;
     }
 
-    Optional<Known> listing(String symptom) {
+    /** Returns the most specific entry that covers a failure. */
+    Optional<Known> covering(Identity.Failure failure) {
         return entries.stream()
-                .filter(known -> known.symptoms.contains(symptom))
-                .findFirst();
-    }
-
-    /** Returns the symptoms that no entry lists. Known lost writes also explain the anomalies that they can cause. */
-    List<FailureKind> without(List<FailureKind> symptoms) {
-        boolean hasKnownLoss = symptoms.get(0).equals(FailureKind.LOST_WRITES)
-                && listing(FailureKind.LOST_WRITES.key()).isPresent();
-        return symptoms.stream()
-                .filter(kind -> listing(kind.key()).isEmpty() && !(hasKnownLoss && kind.mayFollowLoss()))
-                .toList();
+                .filter(known -> known.identity.covers(failure))
+                .max(Comparator.comparing(
+                                (Known known) -> known.identity.symptoms().contains(failure.key()))
+                        .thenComparing(known -> known.identity.faults().size()));
     }
 }

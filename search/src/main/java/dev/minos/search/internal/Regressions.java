@@ -30,13 +30,25 @@ final class Regressions implements Strategy.First {
     void add(String name, Path file, SearchedSystem system, Scope scope) {
         texts.remove(name);
         try {
-            Scenario scenario = system.fitted(system.read(file));
-            if (scope.admits(scenario)) {
-                texts.put(name, ScenarioYaml.text(scenario));
-                waiting.add(scenario);
-            }
+            add(name, system.read(file), system, scope);
         } catch (IOException | RuntimeException outdated) {
             // The file is gone, or the system file has changed since.
+        }
+    }
+
+    void add(String name, Scenario written, SearchedSystem system, Scope scope) {
+        texts.remove(name);
+        try {
+            Scenario scenario = system.fitted(written);
+            if (scope.admits(scenario)) {
+                String text = ScenarioYaml.text(scenario);
+                texts.put(name, text);
+                if (waiting.stream().map(ScenarioYaml::text).noneMatch(text::equals)) {
+                    waiting.add(scenario);
+                }
+            }
+        } catch (RuntimeException outdated) {
+            // The system file has changed since, so the finding is listed as not retried.
         }
     }
 

@@ -112,7 +112,13 @@ public final class Search {
         lastNumber = directory.earlier().episodes();
         episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
         regressions = episodes.regressions;
-        settings.known().scenarios().forEach((name, file) -> regressions.add(name, file, system, scope));
+        for (KnownFindings.Known entry : settings.known().entries()) {
+            if (entry.scenario() != null) {
+                regressions.add(entry.name(), entry.scenario(), system, scope);
+            } else if (entry.reproduction() != null) {
+                regressions.add(entry.name(), entry.reproduction(), system, scope);
+            }
+        }
         replays = new Replays(settings, findings);
         limit = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
@@ -302,12 +308,13 @@ public final class Search {
         }
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
-        Found found = judge(job, number, next, results);
+        List<Found> found = judge(job, number, next, results);
         for (RunResult result : results) {
             Trees.remove(result.directory());
         }
-        if (found != null && settings.replays() > 0) {
-            reproduce(job, found);
+        List<Scenario> earlier = List.copyOf(job.warm.earlier());
+        for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
+            reproduce(job, found.get(i), earlier);
         }
         return results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
     }
@@ -332,15 +339,14 @@ public final class Search {
         }
     }
 
-    /** Records an episode, and returns its finding if that is to be replayed. */
-    private synchronized @Nullable Found judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
+    /** Records an episode, and returns its findings that are to be replayed. */
+    private synchronized List<Found> judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
             throws IOException, InterruptedException {
         Triage triage = findings.triage(results, job.warm.earlier());
-        EpisodeResult judged = EpisodeResult.of(
-                next, results, symptoms -> triage.decide(symptoms).isNew());
+        EpisodeResult judged = EpisodeResult.of(next, results, triage::isNew);
         RunResult result = judged.result();
         if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
-            return null;
+            return List.of();
         }
         Path run = result.directory();
         RunEvents events = RunEvents.read(run);
@@ -360,18 +366,19 @@ public final class Search {
         judged.gatherClusterFiles();
         if (!judged.hasFailed()) {
             List<String> names = regressions.retriedBy(next, events.strikes().size());
-            record(judged.entry(episodes.profile(), events, crashes, gap, null, names, time));
+            record(judged.entry(episodes.profile(), events, crashes, gap, List.of(), names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
-            return null;
+            return List.of();
         }
-        List<String> known = judged.shown(triage.known());
-        Found found = findings.add(judged, triage, elapsed(), replays.forKnown(left()));
-        record(judged.entry(episodes.profile(), events, crashes, gap, found.finding(), known, time));
-        episodes.failed(job.use, next, !found.isNew());
-        if (found.isNew()) {
-            announce(job, found.finding());
+        List<Found> found = findings.add(judged, triage, elapsed(), replays.forKnown(left()));
+        record(judged.entry(episodes.profile(), events, crashes, gap, found, List.of(), time));
+        episodes.failed(job.use, next, !found.get(0).isNew());
+        for (Found one : found) {
+            if (one.isNew()) {
+                announce(job, one.finding());
+            }
         }
-        return found.needsReplays() ? found : null;
+        return found.stream().filter(Found::needsReplays).toList();
     }
 
     private void announce(Job job, Entry.Finding finding) throws IOException {
@@ -382,13 +389,13 @@ public final class Search {
         }
     }
 
-    private void reproduce(Job job, Found found) throws IOException, InterruptedException {
+    private void reproduce(Job job, Found found, List<Scenario> earlier) throws IOException, InterruptedException {
         Replays.Time allowed = found.isNew() ? replays.forNew(left(), episodes.profile()) : replays.forKnown(left());
         synchronized (this) {
             listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         }
         job.warm.discard();
-        Entry.Finding replayed = replays.run(found, job.warm.earlier(), allowed, limit.allowed());
+        Entry.Finding replayed = replays.run(found, earlier, allowed, limit.allowed());
         synchronized (this) {
             Entry.Finding recorded = findings.record(replayed);
             if (!found.isNew() && directory.own().newFindings().contains(recorded)) {

@@ -92,7 +92,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 """
                 <section class="run" id="finding-{}"><h2>{} {}: {}</h2>
                 <p>{}</p>{}
-                <p>Seen in {}, first after {}. It needs {}.</p>
+                <p>Seen in {}, first after {}. It needs {}.</p>{}
                 <h3>Scenario: {}</h3>
                 <p>The faults of <a href="{}">the scenario</a>, and the command that runs it:</p>{}{}{}{}</section>
                 """,
@@ -101,10 +101,13 @@ public record SearchPage(SearchRecord search, Path home) {
                 number,
                 Formats.visible(finding.description(), 200),
                 Formats.visible(introduction(finding), LONGEST_SENTENCE),
-                evidence(located),
+                List.of(block(finding.details().trace()), evidence(located)),
                 Formats.count(Math.max(1, search.occurrences(group)), "episode"),
                 Formats.duration(group.firstMillis() * 1_000_000),
                 Formats.visible(FindingText.needs(finding), 200),
+                Markup.when(
+                        !finding.details().settings().isEmpty(),
+                        Markup.of("<p>Settings {}.</p>", Formats.visible(FindingText.settings(finding), 400))),
                 reproduction.text(),
                 link(located.directory(), reproduction.scenario()),
                 Markup.when(!reproduction.remark().isEmpty(), Markup.of("<p>Faults: {}.</p>", reproduction.remark())),
@@ -169,7 +172,9 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     private static Markup block(List<String> lines) {
-        String text = lines.stream().map(line -> Formats.visible(line, 1000)).collect(Collectors.joining("\n"));
+        String text = lines.stream()
+                .map(line -> Formats.visible(line.replace("\t", "    "), 1000))
+                .collect(Collectors.joining("\n"));
         return Markup.when(!text.isBlank(), Markup.of("<pre class=\"picture\" tabindex=\"0\">{}</pre>", text));
     }
 

@@ -45,13 +45,14 @@ public final class SearchRecord {
     private final Map<String, String> examples = new HashMap<>();
     private final Map<String, Map<String, Long>> steps = new TreeMap<>();
     private final Map<String, Long> known = new HashMap<>();
+    private final Map<String, KnownCounts> covered = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
     final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
     private final SearchVerdict verdict = new SearchVerdict(this);
 
-    private Shards shards = new Shards(List.of());
+    private Shards shards = new Shards(List.of(), false);
     private Entry.@Nullable End end;
     private boolean hasScope;
     private long episodes;
@@ -103,6 +104,14 @@ public final class SearchRecord {
         return all;
     }
 
+    /** The same as the result of a whole search, for which one shard of several is not enough. */
+    public static SearchRecord merge(List<Path> directories) throws IOException {
+        SearchRecord all = read(directories);
+        all.shards = new Shards(all.shards.latest(), true);
+        all.end = all.shards.outcome(all);
+        return all;
+    }
+
     public void add(Entry entry, Path directory) {
         if (entry.start() != null) {
             starts.add(entry.start());
@@ -142,8 +151,14 @@ public final class SearchRecord {
         if (results != null) {
             cleared.addAll(results.cleared());
             results.known().forEach(name -> known.merge(name, 1L, Long::sum));
+            results.covered().stream()
+                    .collect(Collectors.groupingBy(Entry.Covered::entry))
+                    .forEach((name, failures) -> covered.computeIfAbsent(name, unused -> new KnownCounts())
+                            .add(failures));
         }
-        if (!episode.finding().isEmpty()) {
+        if (results != null && !results.findings().isEmpty()) {
+            results.findings().forEach(finding -> occurrences.merge(finding, 1L, Long::sum));
+        } else if (!episode.finding().isEmpty()) {
             occurrences.merge(results == null ? episode.finding() : results.countsFor(), 1L, Long::sum);
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
             // It proves nothing, so what it reached does not count as tried.
@@ -210,11 +225,21 @@ public final class SearchRecord {
         return all;
     }
 
+    /** Returns what each known finding covered in the latest invocations, by its name. */
+    public Map<String, KnownCounts> covered() {
+        Map<String, KnownCounts> all = new TreeMap<>();
+        latest().forEach(own -> own.covered.forEach((name, counts) ->
+                all.computeIfAbsent(name, unused -> new KnownCounts()).add(counts)));
+        return all;
+    }
+
     public List<String> knownLines() {
-        return known().entrySet().stream()
-                .map(one -> "Known, in " + count(one.getValue(), "episode") + ": " + reason(one.getKey()) + " ("
-                        + one.getKey() + ").")
-                .toList();
+        List<String> lines = new ArrayList<>();
+        known().forEach((name, times) -> {
+            lines.add("Known, in " + count(times, "episode") + ": " + reason(name) + " (" + name + ").");
+            Stream.ofNullable(covered().get(name)).forEach(counts -> lines.addAll(counts.lines()));
+        });
+        return lines;
     }
 
     String reason(String name) {
@@ -328,10 +353,10 @@ public final class SearchRecord {
                 .toList();
     }
 
-    /** Returns how many episodes had this finding. Earlier releases counted them by its key. */
+    /** Returns how many episodes had this finding. Earlier releases counted them by its key, or by its run. */
     public long occurrences(FindingGroup group) {
         return group.episodes().stream()
-                .flatMap(one -> Stream.of(one.finding.key(), one.finding.run()))
+                .flatMap(one -> Stream.of(one.finding.key() + one.finding.run(), one.finding.key(), one.finding.run()))
                 .distinct()
                 .mapToLong(name -> occurrences.getOrDefault(name, 0L))
                 .sum();

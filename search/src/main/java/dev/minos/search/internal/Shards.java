@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The invocations that no later one has continued. The worst of their outcomes is that of the whole search. */
-record Shards(List<Invocation> latest) {
+record Shards(List<Invocation> latest, boolean needsAll) {
     private static final int MOST_MISSING_SHOWN = 20;
 
     /** One journal, by its name. */
@@ -42,7 +42,7 @@ record Shards(List<Invocation> latest) {
             }
         }
         return new Shards(
-                all.stream().filter(one -> passedOver.add(one.journal())).toList());
+                all.stream().filter(one -> passedOver.add(one.journal())).toList(), false);
     }
 
     /** The N of {@code I/N}. */
@@ -50,8 +50,12 @@ record Shards(List<Invocation> latest) {
         return shard.matches("\\d+/\\d{1,6}") ? Integer.parseInt(shard.substring(shard.indexOf('/') + 1)) : 0;
     }
 
+    private boolean isAlone() {
+        return latest.size() == 1 && !(needsAll && missing().findAny().isPresent());
+    }
+
     Entry.End outcome(SearchRecord all) {
-        if (latest.size() == 1) {
+        if (isAlone()) {
             return latest.get(0).own().outcome();
         }
         Conclusion worst = Conclusion.worst(Stream.concat(
@@ -64,7 +68,10 @@ record Shards(List<Invocation> latest) {
         String sentence = switch (worst) {
             case EXPECTED, VIOLATED -> all.verdict().found() + in;
             case FAILED -> "The testbed of a shard failed.";
-            case UNKNOWN -> "Too little was tested in a shard.";
+            case UNKNOWN ->
+                missing().findAny().isPresent()
+                        ? "Too little was tested: a shard is missing."
+                        : "Too little was tested in a shard.";
         };
         return new Entry.End(worst, sentence);
     }
@@ -72,7 +79,7 @@ record Shards(List<Invocation> latest) {
     /** The outcome of each, if there are several. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        if (latest.size() > 1) {
+        if (!isAlone()) {
             latest.forEach(one -> lines.add("Shard " + one.shard() + " in " + one.directory() + ": "
                     + one.own().sentence()));
             missing().forEach(shard -> lines.add("Shard " + shard + " is missing."));

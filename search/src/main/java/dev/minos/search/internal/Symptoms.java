@@ -3,17 +3,11 @@ package dev.minos.search.internal;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.failure.FailureKind.Category;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/**
- * Decides which failed episodes have one cause. One bug shows with more symptoms in some episodes than in others: a lost
- * write is also a stale read, if it is read before it is overwritten. But a known crash or stall never explains wrong
- * data, and nothing explains a new crash. It belongs to one thread.
- */
+/** Decides which symptoms of a workload count as failures of their own. */
 final class Symptoms {
     /** A store may be unable to keep a leader with too short an election timeout. */
     static final Set<Category> EXCUSED_IN_A_TRIAL = Set.of(Category.NO_RECOVERY, Category.STALL);
@@ -26,8 +20,7 @@ final class Symptoms {
             Category.NO_RECOVERY,
             Category.STALL);
 
-    /** The key of the finding of each symptom that has been seen. */
-    private final Map<String, String> findings = new HashMap<>();
+    private Symptoms() {}
 
     /** The symptoms that count. An episode with another cause than a failure of its nodes always keeps one. */
     static List<FailureKind> without(Set<Category> excused, Cause cause, List<FailureKind> symptoms) {
@@ -37,38 +30,21 @@ final class Symptoms {
         return kept.isEmpty() && cause != Cause.SYSTEM_FAILURE ? symptoms : kept;
     }
 
+    /** Leaves out the anomalies that the workload's lost writes can cause. */
+    static List<FailureKind> independent(List<FailureKind> symptoms) {
+        boolean hasLoss = symptoms.contains(FailureKind.LOST_WRITES);
+        return symptoms.stream()
+                .filter(kind -> !(hasLoss && kind.mayFollowLoss()))
+                .toList();
+    }
+
     /**
-     * The symptom that makes an episode a new finding; null if there is none.
-     *
-     * @param symptoms the most specific first
+     * Returns the symptoms of a workload that are reported with this one. One bug often causes several kinds of wrong
+     * data, but a stale read is a finding of its own, and so is each failure that is not wrong data.
      */
-    @Nullable
-    FailureKind unexplained(List<FailureKind> symptoms) {
-        if (findingOf(symptoms) == null) {
-            return symptoms.get(0);
-        }
+    static Stream<FailureKind> accompanying(FailureKind first, List<FailureKind> symptoms) {
         return symptoms.stream()
-                .filter(kind -> kind.isCrash() && !findings.containsKey(kind.key()))
-                .findFirst()
-                .orElse(null);
-    }
-
-    /** The key of the finding that explains the first symptom; null if none does. */
-    @Nullable
-    String findingOf(List<FailureKind> symptoms) {
-        FailureKind first = symptoms.get(0);
-        if (findings.containsKey(first.key())) {
-            return findings.get(first.key());
-        }
-        return symptoms.stream()
-                .filter(kind -> first.isWrongData() && kind.isWrongData())
-                .map(FailureKind::key)
-                .filter(findings::containsValue)
-                .findFirst()
-                .orElse(null);
-    }
-
-    void add(String finding, List<String> symptoms) {
-        symptoms.forEach(key -> findings.putIfAbsent(key, finding));
+                .filter(kind -> kind.isWrongData() && first.isWrongData() && kind.isStaleRead() == first.isStaleRead())
+                .filter(kind -> kind.isUndecided() || independent(symptoms).contains(kind));
     }
 }

@@ -90,7 +90,7 @@ final class FindingsTest {
                         new RunEvents(List.of(), List.of(), Set.of()),
                         new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                         null,
-                        null,
+                        List.of(),
                         List.of(),
                         null);
         assertEquals(
@@ -112,15 +112,21 @@ final class FindingsTest {
     void aSecondFailureOfAnEpisodeIsKept(@TempDir Path out) throws Exception {
         try (SearchDirectory directory =
                 new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
-            List<String> told = new ArrayList<>();
             EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
-            new Findings(directory, withoutClusters(), KnownFindings.NONE, told::add)
+            new Findings(directory, withoutClusters(), KnownFindings.NONE, line -> {})
                     .add(judged, new Triage(List.of(), KnownFindings.NONE, List.of()), Duration.ZERO, NO_TIME);
 
             Path kept = Path.of(directory.kept(1) + "-2");
+            List<FindingGroup> groups = directory.own().groups();
             assertEquals(
-                    List.of("also     linearizability violation in second reads: " + kept),
-                    told.stream().filter(line -> line.startsWith("also")).toList());
+                    List.of("first/order/other", "second/order/other"),
+                    groups.stream().map(group -> group.finding().key()).toList());
+            assertEquals(
+                    List.of("  accept   cat " + directory.kept(1) + "/known.yaml " + kept + "/known.yaml >> k"),
+                    groups.stream()
+                            .flatMap(group -> FindingText.nextSteps(group, groups, Path.of("k")).stream())
+                            .filter(line -> line.startsWith("  accept"))
+                            .toList());
             assertTrue(Files.exists(kept.resolve("verdict.json")));
         }
     }
@@ -187,6 +193,65 @@ final class FindingsTest {
     }
 
     @Test
+    void aCrashIsKnownAsFarAsItsKeyIdentifiesIt(@TempDir Path out) throws Exception {
+        assertTrue(isKnown(out, accepting("crashed/nil", ""), crash("crashed/nil"), "pause"));
+        assertTrue(isKnown(out, accepting("last-words/bad", ""), crash("last-words/bad"), "kill pause"));
+        assertFalse(isKnown(out, accepting("last-words/bad", ""), crash("last-words/bad"), "pause"));
+        assertFalse(isKnown(out, accepting("code-only/1", ""), crash("code-only/1"), "kill"));
+        assertTrue(isKnown(out, accepting("code-only/1", ", any-cause: true"), crash("code-only/1"), "kill"));
+        assertTrue(isKnown(out, accepting("code-only/1", ", log: défaut"), crash("code-only/1"), "kill"));
+    }
+
+    @Test
+    void aCrashWithFramesIsOneFindingAndShowsThem(@TempDir Path out) throws Exception {
+        SearchRecord search = search(out, "", List.of(crash("crashed/nil")), "kill", "pause");
+        assertEquals(
+                List.of(2L), search.groups().stream().map(search::occurrences).toList());
+        assertTrue(Files.readString(search.findings().get(0).run().resolve("summary.md"))
+                .contains("at <init>"));
+        assertTrue(Files.readString(SearchPage.write(search, out.resolve("a.html")))
+                .contains("at &lt;init&gt;"));
+    }
+
+    @Test
+    void aReleasedEntryMatchesAndGetsANarrowerReplacement(@TempDir Path out) throws Exception {
+        List<String> lines = search(out, accepting("exit/1", ""), List.of(crash("crashed/nil")), "kill", "delay kill")
+                .knownLines();
+        assertTrue(lines.contains("  Episodes that it covered: 1 with delay, 2 with kill."), lines::toString);
+        assertTrue(lines.contains("    symptoms: [\"crashed/nil\"]"), lines::toString);
+        assertFalse(isKnown(out, accepting("exit/1", ""), crash("crashed/nil"), "pause"));
+    }
+
+    @Test
+    void oneFailureWithoutFaultsDoesNotAcceptEveryFault(@TempDir Path out) throws Exception {
+        FailureKind stall = new FailureKind(FailureKind.Category.STALL, "stall", "a stall", null);
+        Entry.Finding kept =
+                search(out, "", List.of(stall), "kill").newFindings().get(0);
+        for (int failed : List.of(1, 3)) {
+            Entry.Finding shrunk = kept.replayed(failing(failed), true, true);
+            String entry =
+                    KnownFindings.snippet(new SearchRecord.Located(shrunk, out)).replace("\"\"", "reported");
+            assertTrue(isKnown(out, entry, stall, "kill"));
+            assertEquals(failed == 3, isKnown(out, entry, stall, "pause"));
+            assertEquals(failed == 3, known(out, entry).warnings().toString().contains("under every fault"));
+        }
+    }
+
+    private static FailureKind crash(String key) {
+        return new FailureKind(FailureKind.Category.EXIT, key, key, null, List.of("exit/1"), List.of("\tat <init>"));
+    }
+
+    private static String accepting(String key, String more) {
+        return KNOWN.replace(KIND.key(), key).replace("}", more + "}");
+    }
+
+    private boolean isKnown(Path out, String file, FailureKind kind, String faults) throws IOException {
+        return search(Files.createTempDirectory(out, "night"), file, List.of(kind), faults)
+                .newFindings()
+                .isEmpty();
+    }
+
+    @Test
     void aStrictDiskIsAKindBesideItsPowerFailure() {
         assertEquals(List.of("power"), FaultKinds.of(Stream.of("unsync-drop n1")));
         assertEquals(List.of("power", "strict-disk"), FaultKinds.of(Stream.of("unsync-drop n1 strict")));
@@ -194,12 +259,11 @@ final class FindingsTest {
     }
 
     @Test
-    void knownLostWritesCoverOnlyWhatALossCanCause(@TempDir Path out) throws Exception {
-        KnownFindings known = known(out, KNOWN.replace("consistent/order", "lost-writes"));
+    void lostWritesExplainOnlyWhatALossCanCause() {
         List<FailureKind> symptoms = new ArrayList<>(List.of(FailureKind.LOST_WRITES));
-        Stream.of("order", "lost-element", "dependency-cycle", "invented-value", "G1a")
+        Stream.of("order/other", "lost-element", "dependency-cycle", "invented-value", "G1a")
                 .forEach(name -> symptoms.add(new FailureKind(FailureKind.Category.ANOMALY, "m/" + name, name, "m")));
-        assertEquals(symptoms.subList(4, 6), known.without(symptoms));
+        assertEquals(List.of(symptoms.get(0), symptoms.get(4), symptoms.get(5)), Symptoms.independent(symptoms));
     }
 
     @Test
@@ -277,7 +341,7 @@ final class FindingsTest {
     private static Entry.Reproduction failing(int times, String... verbs) {
         List<String> plan =
                 Stream.of(verbs).map(verb -> "0s +1s " + verb + " n1").toList();
-        return new Entry.Reproduction("", plan, "", 3, times, false, List.of());
+        return new Entry.Reproduction("finding.yaml", plan, "", 3, times, false, List.of());
     }
 
     private static KnownFindings known(Path out, String text) throws IOException {
@@ -285,8 +349,7 @@ final class FindingsTest {
     }
 
     /** Each of {@code faults} has the kinds of fault of one failed episode. */
-    private SearchRecord search(Path out, String file, List<FailureKind> symptoms, String... faults)
-            throws IOException {
+    SearchRecord search(Path out, String file, List<FailureKind> symptoms, String... faults) throws IOException {
         KnownFindings known = known(out, file);
         try (SearchDirectory directory =
                 new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", known))) {
@@ -311,15 +374,14 @@ final class FindingsTest {
             String kinds)
             throws IOException {
         List<String> faults = List.of(kinds.split(" "));
-        EpisodeResult judged =
-                new EpisodeResult(PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms);
-        Triage triage = new Triage(directory.own().groups(), known.applyingTo(faults, run.directory()), faults);
-        Findings.Found found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
+        EpisodeResult judged = new EpisodeResult(
+                PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms, List.of());
+        Triage triage = new Triage(directory.own().groups(), known.loggedIn(run.directory()), faults);
+        List<Findings.Found> found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
         RunEvents events = new RunEvents(List.of(), List.of(), Set.of());
         CrashRecord crashes = new CrashRecord(List.of(), List.of(), List.of(), List.of());
-        directory.add(Entry.of(judged.entry(
-                StoreProfile.UNKNOWN, events, crashes, null, found.finding(), judged.shown(triage.known()), null)));
-        return found;
+        directory.add(Entry.of(judged.entry(StoreProfile.UNKNOWN, events, crashes, null, found, List.of(), null)));
+        return found.get(0);
     }
 
     /** Each workload is named after its directory. */
@@ -332,7 +394,7 @@ final class FindingsTest {
                 new Generator.Episode(1, new Strategy.Draft(TrafficProfile.USUAL, List.of()), parts, List.of());
         PlannedEpisode next = new PlannedEpisode(
                 null, drawn, all.stream().map(RunResult::scenario).toList(), List.of(), Duration.ZERO);
-        return EpisodeResult.of(next, all, symptoms -> !symptoms.get(0).key().startsWith("known"));
+        return EpisodeResult.of(next, all, kind -> !kind.key().startsWith("known"));
     }
 
     private static RunResult violatedIn(String mode, Path out) throws IOException {

@@ -92,6 +92,13 @@ final class ShardsTest {
     }
 
     @Test
+    void oneShardPassesByItselfButNotAsAMerge() throws IOException {
+        Path only = search("a", "1/2", EXPECTED);
+        assertEquals(EXPECTED, read(only).conclusion());
+        assertEquals(UNKNOWN, SearchRecord.merge(List.of(only)).conclusion());
+    }
+
+    @Test
     void aMergeNamesAMissingShard() throws IOException {
         SearchRecord merged = read(search("a", "1/3", EXPECTED), search("c", "3/3", EXPECTED));
         assertEquals(UNKNOWN, merged.conclusion());

@@ -1,7 +1,6 @@
 package dev.minos.search.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.failure.FailureKind;
@@ -12,12 +11,11 @@ import org.junit.jupiter.api.Test;
 final class SymptomsTest {
     private static final FailureKind LOST =
             new FailureKind(Category.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
-    private static final FailureKind ORDER = new FailureKind(Category.ANOMALY, "consistent/order", "", "consistent");
+    private static final FailureKind ORDER =
+            new FailureKind(Category.ANOMALY, "consistent/order/other", "", "consistent");
     private static final FailureKind CRASH = new FailureKind(Category.CRASH_LINE, "crash/a", "", null);
     private static final FailureKind EXIT = new FailureKind(Category.EXIT, "exit/1", "", null);
     private static final FailureKind STALL = new FailureKind(Category.STALL, "stall", "", null);
-
-    private final Symptoms seen = new Symptoms();
 
     @Test
     void aShortElectionTimeoutExcusesOnlyALackOfProgress() {
@@ -38,32 +36,11 @@ final class SymptomsTest {
     }
 
     @Test
-    void lostWritesAndTheirStaleReadsAreOneFindingInEitherOrder() {
-        seen.add(LOST.key(), List.of(LOST.key(), ORDER.key()));
-        assertNull(seen.unexplained(List.of(ORDER)));
-        assertEquals(LOST.key(), seen.findingOf(List.of(ORDER)));
-
-        Symptoms reversed = new Symptoms();
-        reversed.add(ORDER.key(), List.of(ORDER.key()));
-        assertNull(reversed.unexplained(List.of(LOST, ORDER, STALL)));
-        assertEquals(ORDER.key(), reversed.findingOf(List.of(LOST, ORDER)));
-    }
-
-    @Test
-    void aKnownCrashOrStallDoesNotHideWrongData() {
-        seen.add(CRASH.key(), List.of(CRASH.key()));
-        seen.add(STALL.key(), List.of(STALL.key()));
-
-        assertEquals(ORDER, seen.unexplained(List.of(ORDER, CRASH)));
-        assertEquals(LOST, seen.unexplained(List.of(LOST, STALL)));
-    }
-
-    @Test
-    void aKnownFindingDoesNotHideANewCrash() {
-        seen.add(ORDER.key(), List.of(ORDER.key(), CRASH.key()));
-
-        assertNull(seen.unexplained(List.of(CRASH)));
-        assertEquals(EXIT, seen.unexplained(List.of(ORDER, EXIT)));
-        assertEquals(EXIT, seen.unexplained(List.of(CRASH, EXIT)));
+    void neitherAStaleReadNorACrashIsPartOfALoss() {
+        FailureKind stale = new FailureKind(Category.ANOMALY, "m/order/stale-read", "", "m");
+        List<FailureKind> all = List.of(LOST, ORDER, stale, CRASH, STALL);
+        assertEquals(List.of(LOST, stale, CRASH, STALL), Symptoms.independent(all));
+        assertEquals(List.of(LOST, ORDER), Symptoms.accompanying(LOST, all).toList());
+        assertEquals(List.of(stale), Symptoms.accompanying(stale, all).toList());
     }
 }

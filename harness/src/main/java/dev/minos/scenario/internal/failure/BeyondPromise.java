@@ -57,6 +57,10 @@ public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
         if (!verdict.has(Clause.Kind.BEYOND_PROMISE)) {
             return false;
         }
+        if (failure.releasedKeys().contains(FailureKind.LOST_WRITES.key())) {
+            // A node that has kept a key of an earlier episode may serve it beside one that has lost it.
+            return true;
+        }
         ModeResult mode = failure.mode() == null ? null : verdict.mode(failure.mode());
         return mode == null
                 ? failure.equals(FailureKind.LOST_WRITES)

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.failure;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.fault.internal.kind.Remains;
+import dev.minos.history.History;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
@@ -66,6 +67,10 @@ public record FailureKind(
     public static final FailureKind LOST_WRITES =
             new FailureKind(Category.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
 
+    private static final String ORDER = "/order";
+    private static final String STALE = ORDER + "/stale-read";
+    private static final String UNDECIDED = ORDER + "/other";
+
     private static final List<ReadMode.Role> STRONGEST_FIRST =
             List.of(ReadMode.Role.STRONGEST, ReadMode.Role.LEADER_LOCAL, ReadMode.Role.OTHER, ReadMode.Role.NODE_LOCAL);
 
@@ -89,8 +94,28 @@ public record FailureKind(
     public boolean mayFollowLoss() {
         String family = mode == null ? "" : key.substring(mode.length() + 1);
         return category == Category.STALENESS_BOUND
-                || family.equals("order")
+                || (key.startsWith(mode + ORDER + "/") && !isStaleRead())
                 || AnomalyKind.familyMayFollowLoss(family);
+    }
+
+    /** Whether a read missed a write that was read again later, and so was not lost. */
+    public boolean isStaleRead() {
+        return key.equals(mode + STALE);
+    }
+
+    /** Whether it violates linearizability, and later reads do not show whether a write was lost. */
+    public boolean isUndecided() {
+        return key.equals(mode + UNDECIDED);
+    }
+
+    /** Whether a replay with these failures reproduces it. Whether a key is read again in time is a matter of chance. */
+    public boolean recursIn(List<FailureKind> shown) {
+        boolean isContradicted = isStaleRead() && shown.contains(LOST_WRITES);
+        return shown.contains(this) || (!isContradicted && shown.stream().anyMatch(this::violatesSameOrder));
+    }
+
+    private boolean violatesSameOrder(FailureKind other) {
+        return key.startsWith(mode + ORDER + "/") && other.key.startsWith(mode + ORDER + "/");
     }
 
     public boolean isCrash() {
@@ -101,7 +126,7 @@ public record FailureKind(
     public boolean covers(ModeResult result, Anomaly anomaly) {
         return equals(LOST_WRITES)
                 ? result.expectation().isStrict()
-                : family(result, anomaly.name(), RunRecord.NONE).key.equals(key);
+                : recursIn(List.of(family(result, anomaly.name(), RunRecord.NONE)));
     }
 
     /** The kind by which a run is grouped: the first of {@link #findings}, or null. */
@@ -143,7 +168,11 @@ public record FailureKind(
             kinds.add(LOST_WRITES);
         }
         kinds.addAll(anomalies(run, verdict, Set.of(Expectation.LINEARIZABLE, Expectation.KEPT)));
-        List<Clause> failures = verdict.recorded().observations().storeFailureReasons();
+        List<Clause> failures = new ArrayList<>();
+        for (Clause failure : verdict.recorded().observations().storeFailureReasons()) {
+            StaleValues.modeOf(failure)
+                    .ifPresentOrElse(mode -> kinds.add(staleRead(mode, LOST_WRITES.key)), () -> failures.add(failure));
+        }
         kinds.addAll(StoreFailures.kinds(
                 failures.isEmpty() && kinds.isEmpty() ? EarlierReleases.failures(verdict.sentence()) : failures,
                 run.nodes()));
@@ -156,7 +185,7 @@ public record FailureKind(
     private static List<FailureKind> anomalies(RunDirectory run, RunVerdict verdict, Set<Expectation> expected)
             throws IOException {
         List<ReadMode> declared = RunInfo.read(run.path()).systemModes();
-        return verdict.modes().stream()
+        List<FailureKind> kinds = verdict.modes().stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED
                         && expected.contains(mode.violatesClaim() ? Expectation.KEPT : mode.expectation()))
                 .sorted(Comparator.comparing(mode -> ReadMode.named(declared, mode.mode())
@@ -164,6 +193,20 @@ public record FailureKind(
                         .orElse(STRONGEST_FIRST.size())))
                 .flatMap(mode -> families(mode, verdict.recorded()))
                 .toList();
+        if (kinds.stream().noneMatch(FailureKind::isUndecided)) {
+            return kinds;
+        }
+        History history = new RecordedRun(run.path()).history();
+        return kinds.stream().map(kind -> kind.decidedBy(history)).toList();
+    }
+
+    private FailureKind decidedBy(History history) {
+        return mode != null && isUndecided() && StaleValues.areIn(history, mode) ? staleRead(mode, mode + ORDER) : this;
+    }
+
+    private static FailureKind staleRead(String mode, String releasedKey) {
+        String description = "linearizability violation in " + mode + " reads: a stale read";
+        return new FailureKind(Category.ANOMALY, mode + STALE, description, mode, List.of(releasedKey), List.of());
     }
 
     /** The family with the most anomalies comes first, since it gives a finding its title. */
@@ -198,8 +241,9 @@ public record FailureKind(
                     mode);
         }
         if (result.subject().linearizability()) {
-            return new FailureKind(
-                    Category.ANOMALY, mode + "/order", Verdicts.title(result, mode + " reads", recorded), mode);
+            String key = mode + (AnomalyKind.of(anomaly) == AnomalyKind.CYCLE ? ORDER + "/lost-update" : UNDECIDED);
+            String title = Verdicts.title(result, mode + " reads", recorded);
+            return new FailureKind(Category.ANOMALY, key, title, mode, List.of(mode + ORDER), List.of());
         }
         return new FailureKind(
                 Category.ANOMALY, mode + "/" + family, "guarantee '" + mode + "' violated: " + family, mode);

@@ -71,9 +71,9 @@ public record FinalChecks(
         UsedKeys used = new UsedKeys(context, ofClients);
         Predicate<Results> isReady = earlier -> earlier.has(READY, Status.PASSED);
         Predicate<Results> isIntact = earlier -> earlier.lost().isEmpty() && !context.isDecided();
-        // An episode that was stopped at a violation has its finding, and a broken store reads slowly.
-        Predicate<Results> isWorthReading =
-                earlier -> !(facts.scenario().generated() && context.state().hasFailed());
+        // After a violation, the reads tell a loss from a stale read. They prove no loss unless all nodes serve.
+        Predicate<Results> isWorthReading = isReady.or(
+                earlier -> !(facts.scenario().generated() && context.state().hasFailed()));
         AtomicLong exitsRead = new AtomicLong(Long.MAX_VALUE);
         List<Step> steps = new ArrayList<>(List.of(
                 earlier -> recover(recovery),

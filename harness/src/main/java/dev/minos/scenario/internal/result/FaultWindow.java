@@ -126,9 +126,10 @@ public record FaultWindow(
         return phase.equals("installed") || phase.equals("healed");
     }
 
-    /** Unlike {@link #inForce}, this includes a crash point after which the node could not be started again. */
+    /** Unlike {@link #inForce}, this includes a crash point or a restart from which the node did not return. */
     public boolean tookEffect() {
-        return inForce() || evidence.containsKey(FileStep.EVIDENCE);
+        boolean hasRestarted = !evidence.isEmpty() && Impact.of(fault) == Impact.RESTARTS;
+        return inForce() || hasRestarted || evidence.containsKey(FileStep.EVIDENCE);
     }
 
     public boolean covers(long nanos) {

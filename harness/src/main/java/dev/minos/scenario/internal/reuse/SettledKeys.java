@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
+import dev.minos.scenario.internal.failure.StaleValues;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
@@ -61,7 +62,11 @@ final class SettledKeys {
 
         String sentence(String reader, @Nullable Object other) {
             String what = other == null ? "was lost" : value == null ? "came back after its deletion" : "changed";
-            return "a key of an earlier episode " + what + ": " + key
+            return "a key of an earlier episode " + what + ": " + facts(reader, other);
+        }
+
+        String facts(String reader, @Nullable Object other) {
+            return key
                     + (key.equals(read.key()) ? "" : " (stored as " + read.key() + ")") + " had " + text(value)
                     + " at the end of " + episode + " and has not been written since, but " + reader + " returns "
                     + text(other);
@@ -212,12 +217,27 @@ final class SettledKeys {
                     onReturned.accept(key, reply);
                     if (!key.allows(value(reply))) {
                         String mode = local == null ? key.read.mode() : local;
-                        wrong.add(key.sentence("a " + mode + " read at " + node, value(reply)));
+                        String reader = "a " + mode + " read at " + node;
+                        wrong.add(
+                                local == null && wrong.isEmpty() && wasStale(key, value(reply))
+                                        ? StaleValues.ofEarlierKey(String.valueOf(mode))
+                                                + key.facts(reader, value(reply))
+                                        : key.sentence(reader, value(reply)));
                     }
                     return wrong.isEmpty();
                 });
             }
             return wrong.isEmpty() ? null : wrong.get(0);
+        }
+
+        /** Reads a key again after a wrong value. That was only stale if it is an old one, and a node has the right one. */
+        private boolean wasStale(Settled key, @Nullable Object wrong) {
+            List<@Nullable Object> values = new ArrayList<>();
+            if (wrong == null || key.changes.written.contains(wrong)) {
+                system.members()
+                        .forEach(node -> read(node, List.of(key), null, (same, reply) -> values.add(value(reply))));
+            }
+            return values.contains(key.value);
         }
 
         /** Goes on while {@code onOk} is true, and until a read fails, since each failure may take a whole timeout. */

@@ -32,7 +32,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
         return new Sought(
                 mode == null ? Set.of() : Set.of(mode),
                 kind.isWrongData(),
-                result -> FailureKind.shownBy(result.directory()).contains(kind));
+                result -> kind.recursIn(FailureKind.shownBy(result.directory())));
     }
 
     /**
@@ -51,7 +51,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
             if (!modes.isEmpty() && !scenario.stopAt().isEmpty()) {
                 draft.stopAt = reads;
             } else if (modes.isEmpty() && isWrongData && scenario.generated()) {
-                // An episode that stops at a violation is not read back, so it would not show its lost writes.
+                // An episode that stops at a violation waits only briefly for the nodes, which must all show a loss.
                 draft.stopAt = Set.of();
             }
         });

@@ -139,7 +139,8 @@ class ViolationTextTest {
         FailureKind missing = FailureKind.findings(run).get(0);
         assertEquals("linearizability violation in strong reads", stale.description());
         assertEquals("acknowledged writes are missing from strong reads", missing.description());
-        assertEquals("strong/order", missing.key());
+        assertEquals("strong/order/other", missing.key());
+        assertEquals(List.of("strong/order"), missing.releasedKeys());
         assertEquals(stale, missing);
     }
 

@@ -43,6 +43,7 @@ final class SettledKeysTest {
     private int lag;
 
     private @Nullable String behind;
+    private String laggingMode = "stale";
     private int episodes;
     private ValueSize size = ValueSize.NONE;
 
@@ -79,7 +80,7 @@ final class SettledKeysTest {
             if ("corrupt".equals(data.get(request.key()))) {
                 return Reply.fail("bad checksum", null);
             }
-            boolean isBehind = "stale".equals(request.mode()) && lag-- > 0;
+            boolean isBehind = laggingMode.equals(request.mode()) && lag-- > 0;
             return Reply.ok(isBehind ? behind : data.get(request.key()), -1, null);
         }
 
@@ -108,6 +109,17 @@ final class SettledKeysTest {
         assertEquals(
                 List.of("no node returns k0, which the earlier episode e1 wrote"),
                 episode().unread());
+    }
+
+    @Test
+    void aKeyThatIsReadAgainWasStaleAndNotLost() throws Exception {
+        data.put("k0", "a");
+        episode(WRITE);
+        laggingMode = "consistent";
+        lag = 1;
+        assertTrue(episode().violations().get(0).contains("was stale in consistent reads"));
+        data.clear();
+        assertTrue(episode().violations().get(0).contains("was lost"));
     }
 
     @Test

@@ -85,7 +85,7 @@ final class ReportCommand extends Subcommand {
             }
             searches.addAll(found);
         }
-        SearchRecord all = SearchRecord.read(searches);
+        SearchRecord all = exitsWithVerdict ? SearchRecord.merge(searches) : SearchRecord.read(searches);
         List<String> systems =
                 all.starts().stream().map(Entry.Start::system).distinct().toList();
         if (searches.size() > 1 && systems.size() > 1) {

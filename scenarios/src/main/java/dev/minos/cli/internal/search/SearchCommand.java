@@ -292,6 +292,7 @@ public final class SearchCommand implements Callable<Integer> {
             }
             SearchDirectory directory = new SearchDirectory(out, start);
             terminal.begin(start, scope.entry(), directory.earlier());
+            settings.known().warnings().forEach(warning -> terminal.line("warning  " + warning));
             Search search = new Search(settings, searched, scope, directory, terminal);
             try (Interruption interruption = Interruption.of(search::interrupt);
                     directory) {
@@ -332,6 +333,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("neverMet", own.coverage().neverMet());
         document.put("findings", own.newFindings());
         document.put("known", own.known());
+        document.put("covered", own.covered());
         document.put("unseen", all.unseen());
         out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
         out.flush();

@@ -95,15 +95,16 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     synchronized void conclude(SearchRecord own, SearchRecord all, List<String> suspects, Path page, Path known) {
         counts = "";
         int number = 0;
-        for (FindingGroup group :
-                own.groups().stream().filter(FindingGroup::isNew).toList()) {
+        List<FindingGroup> fresh =
+                own.groups().stream().filter(FindingGroup::isNew).toList();
+        for (FindingGroup group : fresh) {
             Entry.Finding finding = group.finding();
             long times = own.occurrences(group);
             line("");
             line("Finding " + ++number + ": " + finding.description() + " (" + times
                     + (times == 1 ? " episode)" : " episodes)"));
             FindingText.lines(finding).forEach(this::line);
-            FindingText.nextSteps(group, known).forEach(this::line);
+            FindingText.nextSteps(group, fresh, known).forEach(this::line);
         }
         line("");
         line(own.sentence());

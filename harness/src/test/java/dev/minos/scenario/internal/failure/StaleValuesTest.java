@@ -1,0 +1,45 @@
+package dev.minos.scenario.internal.failure;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.history.History;
+import dev.minos.history.HistoryBuilder;
+import dev.minos.scenario.Clause;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class StaleValuesTest {
+    @Test
+    void aReadIsStaleOnlyIfTheWriteThatItMissedIsReadAgain() {
+        assertTrue(isStale("wa wb ra rb"));
+        assertTrue(isStale("wa r ra"));
+        assertTrue(isStale("wa wb ra wc ra rc"));
+        assertFalse(isStale("wa wb rb ra ra"), "lost");
+        assertFalse(isStale("wa wb ra wc rc"), "overwritten before the next read");
+        assertFalse(isStale("wa wb ra wb rb"), "written again");
+        assertFalse(isStale("wa rx ra"), "invented");
+    }
+
+    @Test
+    void theClauseOfAnEarlierKeyNamesItsMode() {
+        Clause.Kind changed = Clause.Kind.CHANGED_KEY;
+        assertEquals(Optional.of("m"), StaleValues.modeOf(changed.saying(StaleValues.ofEarlierKey("m") + "k0")));
+        assertEquals(Optional.empty(), StaleValues.modeOf(changed.saying("a key of an earlier episode was lost: k0")));
+    }
+
+    /** Each word is a write or a read, followed by its value. */
+    private static boolean isStale(String operations) {
+        HistoryBuilder history = History.builder();
+        for (String word : operations.split(" ")) {
+            String value = word.length() == 1 ? null : word.substring(1);
+            if (word.startsWith("w")) {
+                history.in(null).invoke(0, "write", "k", value).ok(0);
+            } else {
+                history.in("m").invoke(0, "read", "k").ok(0, value);
+            }
+        }
+        return StaleValues.areIn(history.build(), "m");
+    }
+}
