@@ -106,6 +106,8 @@ final class ArchitectureTest {
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.
             "scenario.internal.file.ScenarioBuilder",
+            // The entry of a known finding contains its scenario.
+            "scenario.internal.file.ScenarioReader",
             // Searching and shrinking run their episodes on a warm cluster.
             "scenario.internal.reuse",
             // The search varies keys and values, and fitting keeps them within a store's limits.

@@ -27,7 +27,10 @@ final class SearchVerdict {
         hasFailedOver |= episode.failedOver() && !episode.tested().isEmpty();
         boolean isUnstarted = episode.conclusion().equals(Conclusion.FAILED.text()) && episode.millis() == 0;
         unstartedInARow = isUnstarted ? unstartedInARow + 1 : 0;
-        if (!episode.plan().isEmpty() && !episode.measuring()) {
+        // The scenarios of fixed findings pass every night, and must not stand in for random faults.
+        boolean isRetry =
+                episode.results() != null && !episode.results().cleared().isEmpty();
+        if (!episode.plan().isEmpty() && !episode.measuring() && !isRetry) {
             withFaults++;
             failedWithFaults += episode.finding().isEmpty() ? 0 : 1;
             passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;

@@ -47,6 +47,7 @@ final class FindingsTest {
     private static final String KNOWN = "old: {reason: reported, symptoms: [consistent/order], faults: [kill]}";
 
     private int episodes;
+    private boolean isTuned;
 
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {
@@ -237,6 +238,34 @@ final class FindingsTest {
         }
     }
 
+    @Test
+    void aFindingNamesTheChangedSettings(@TempDir Path out) throws Exception {
+        isTuned = true;
+        SearchRecord search = search(out, "", List.of(KIND), "kill");
+        for (Path file : List.of(
+                search.findings().get(0).run().resolve("summary.md"),
+                SearchPage.write(search, out.resolve("a.html")))) {
+            assertTrue(Files.readString(file).contains("changed by the search: snapshot-every=10"), file::toString);
+        }
+    }
+
+    @Test
+    void retriesAloneDoNotLetASearchPass(@TempDir Path out) throws Exception {
+        RunEvents events = new RunEvents(List.of(), List.of(new RunEvents.Strike(1, "kill n1", Set.of())), Set.of());
+        CrashRecord crashes = new CrashRecord(List.of(), List.of(), List.of(), List.of());
+        EpisodeResult passed = judged(result(out, Conclusion.EXPECTED, Cause.NONE));
+        SearchRecord search = new SearchRecord();
+        for (String name : List.of("a", "b", "c")) {
+            search.add(
+                    Entry.of(passed.entry(StoreProfile.UNKNOWN, events, crashes, null, List.of(), List.of(name), null)),
+                    out);
+        }
+        assertEquals(Conclusion.UNKNOWN, search.conclusion());
+        search.add(
+                Entry.of(passed.entry(StoreProfile.UNKNOWN, events, crashes, null, List.of(), List.of(), null)), out);
+        assertEquals(Conclusion.EXPECTED, search.conclusion());
+    }
+
     private static FailureKind crash(String key) {
         return new FailureKind(FailureKind.Category.EXIT, key, key, null, List.of("exit/1"), List.of("\tat <init>"));
     }
@@ -397,7 +426,7 @@ final class FindingsTest {
         return EpisodeResult.of(next, all, kind -> !kind.key().startsWith("known"));
     }
 
-    private static RunResult violatedIn(String mode, Path out) throws IOException {
+    private RunResult violatedIn(String mode, Path out) throws IOException {
         Path run = Files.createDirectory(out.resolve(mode));
         Files.writeString(run.resolve("run.json"), "{}");
         Files.writeString(run.resolve("verdict.json"), """
@@ -414,15 +443,15 @@ final class FindingsTest {
         return new ScenarioRun.Setup(1, "search", "minos search", systems, nowhere);
     }
 
-    private static RunResult violated(Path run) {
+    private RunResult violated(Path run) {
         return result(run, Conclusion.VIOLATED, Cause.ANOMALY);
     }
 
-    private static RunResult result(Path run, Conclusion conclusion, Cause cause) {
+    private RunResult result(Path run, Conclusion conclusion, Cause cause) {
         return result(run, conclusion, cause, "32");
     }
 
-    private static RunResult result(Path run, Conclusion conclusion, Cause cause, String valueSize) {
+    private RunResult result(Path run, Conclusion conclusion, Cause cause, String valueSize) {
         Scenario scenario = ScenarioFile.parse("episode.yaml", """
                 name: episode
                 description: A test.
@@ -433,7 +462,7 @@ final class FindingsTest {
                 expect: {consistent: linearizable}
                 """.formatted(valueSize));
         return new RunResult(
-                scenario,
+                isTuned ? scenario.withNodeOption("snapshot-every", "10") : scenario,
                 run,
                 conclusion,
                 "A read was stale.",
