@@ -24,7 +24,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -131,15 +133,32 @@ public final class FileProbe {
         return isolated(() -> (Long) Files.getAttribute(file, "unix:dev"));
     }
 
+    /** Opens and closes a file in the background, in a thread that first stores its kernel id. */
+    public static Future<?> startOpening(Path file, AtomicInteger thread) {
+        return start(() -> {
+            thread.set(currentThread());
+            return errno(file.toString(), descriptor -> {});
+        });
+    }
+
     /** An interrupt does not end the wait, because faults are also verified during cleanup. */
     private static <T> T isolated(Callable<T> calls) throws IOException {
+        try {
+            return start(calls).orTimeout(PATIENCE_MINUTES, TimeUnit.MINUTES).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof IOException failure
+                    ? failure
+                    : new IOException("cannot probe the disk: " + e.getCause(), e);
+        }
+    }
+
+    private static <T> CompletableFuture<T> start(Callable<T> calls) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Threads.start("minos-disk-probe", () -> {
             int thread = -1;
             try {
                 dropDescriptors();
-                thread = Integer.parseInt(String.valueOf(
-                        Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName()));
+                thread = currentThread();
                 THREADS.add(thread);
                 result.complete(calls.call());
             } catch (Exception | Error e) {
@@ -148,13 +167,11 @@ public final class FileProbe {
                 THREADS.remove(thread);
             }
         });
-        try {
-            return result.orTimeout(PATIENCE_MINUTES, TimeUnit.MINUTES).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof IOException failure
-                    ? failure
-                    : new IOException("cannot probe the disk: " + e.getCause(), e);
-        }
+        return result;
+    }
+
+    private static int currentThread() throws IOException {
+        return Integer.parseInt(String.valueOf(Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName()));
     }
 
     /** The lowest descriptor of the JDK's {@code lib/modules}, or that of the standard error if there is none. */

@@ -35,6 +35,10 @@ public final class Content implements AutoCloseable {
     private final FileChannel durable;
     private long durableSize;
     private long size;
+    /** The end of what fallocate(2) has reserved, which may be beyond the size. */
+    private long reserved;
+
+    private long failedFsyncs;
     private long cut = Long.MAX_VALUE;
     private final NavigableMap<Long, byte[]> pages = new TreeMap<>();
     private final Set<Long> forsaken = new HashSet<>();
@@ -150,6 +154,7 @@ public final class Content implements AutoCloseable {
 
     void resize(long to) {
         if (to < size) {
+            reserved = 0;
             cut = Math.min(cut, to);
             pages.tailMap((to + PAGE_BYTES - 1) / PAGE_BYTES).clear();
             byte[] last = pages.get(to / PAGE_BYTES);
@@ -215,7 +220,26 @@ public final class Content implements AutoCloseable {
 
     /** An fsync has failed: what it should have written stays as it is, for ever volatile. */
     void forsake() {
-        forsaken.addAll(pages.keySet());
+        failedFsyncs += forsaken.addAll(pages.keySet()) ? 1 : 0;
+    }
+
+    /** The writeback of these mapped pages has failed, which the kernel reports itself. */
+    void forsake(long offset, int length) {
+        forsaken.addAll(pages.subMap(offset / PAGE_BYTES, (offset + length - 1) / PAGE_BYTES + 1).keySet());
+    }
+
+    /** How many fsyncs have forsaken pages. */
+    long failedFsyncs() {
+        return failedFsyncs;
+    }
+
+    void reserve(long end) {
+        reserved = Math.max(reserved, end);
+    }
+
+    /** The offset up to which a write needs no new block. Holes count as allocated. */
+    long allocated() {
+        return (Math.max(size, reserved) + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }
 
     /** The power has failed: only what is durable is left. Returns how many pages were lost. */

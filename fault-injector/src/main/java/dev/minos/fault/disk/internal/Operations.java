@@ -27,6 +27,9 @@ public final class Operations {
 
     public static final String PROBE_NAME = ".minos-probe";
 
+    /** A probe finds any file under this prefix and its number, even a deleted one. */
+    static final String BY_NUMBER = PROBE_NAME + "-";
+
     private static final int DIRECT_IO = 1;
     private static final int KEEP_CACHE = 1 << 1;
     /**
@@ -35,7 +38,6 @@ public final class Operations {
      */
     private static final int NO_FLUSH = 1 << 5;
 
-    private static final int WRITE_FROM_CACHE = 1;
     private static final int O_RDWR = 2;
     private static final int O_DSYNC = 0x1000;
     private static final int WRITEBACK_PAGES = 16_384;
@@ -55,6 +57,9 @@ public final class Operations {
     private final Steps steps;
     private final Map<Long, List<Map.Entry<String, Long>>> listings = new HashMap<>();
     private final Set<String> unsupported = new TreeSet<>();
+    /** For each open file, by its handle: how many failed fsyncs it has reported, or were before its time. */
+    private final Map<Long, Long> reported = new HashMap<>();
+
     private long handles;
     private long probeArrivedNanos;
     private volatile @Nullable Duration probeTook;
@@ -97,7 +102,7 @@ public final class Operations {
             case 10, 11 -> ofName("delete", q.node(), q.name(0));
             case 12 -> ofName("rename", q.longNumber(0), q.nameAfter(8));
             case 45 -> ofName("rename", q.longNumber(0), q.nameAfter(16));
-            case 16 -> (q.number(20) & WRITE_FROM_CACHE) != 0 ? null : ofFile("write", q);
+            case 16 -> q.isWriteback() ? null : ofFile("write", q);
             case 20, 30 -> ofFile("fsync", q);
             default -> null;
         };
@@ -126,7 +131,7 @@ public final class Operations {
         if (fate == DiskSteps.Fate.TEAR && change.operation().equals("write")) {
             change.inode().bytes().write(q.longNumber(8), q.data(40, q.number(16)));
         } else if (fate == DiskSteps.Fate.ERROR && isFsync && !change.inode().isDirectory()) {
-            change.inode().bytes().forsake();
+            failFsync(change.inode().bytes(), q.longNumber(0));
         }
         if (fate != null) {
             throw new Refusal(Refusal.EIO);
@@ -152,7 +157,7 @@ public final class Operations {
     /** Puts the answer into the reply, which is begun. */
     void answer(Request q, Reply r) throws Refusal, IOException {
         switch (q.opcode()) {
-            case 1 -> look(q.node(), q.name(0), r);
+            case 1 -> look(q, r);
             case 3 -> r.attributesOnly(inode(q.node()));
             case 4 -> setAttributes(q, r);
             case 5 -> readLink(q, r);
@@ -167,7 +172,7 @@ public final class Operations {
             case 15 -> read(q, r);
             case 16 -> write(q, r);
             case 17 -> statistics(r);
-            case 18 -> inode(q.node()).mappable -= (int) q.longNumber(0); // release
+            case 18 -> release(inode(q.node()), q.longNumber(0));
             case 21 -> inode(q.node()).attributes.set(q);
             case 22 -> inode(q.node()).attributes.get(q, r);
             case 23 -> inode(q.node()).attributes.list(q, r);
@@ -220,7 +225,9 @@ public final class Operations {
         }
     }
 
-    private void look(long directory, String name, Reply r) throws Refusal {
+    private void look(Request q, Reply r) throws Refusal {
+        long directory = q.node();
+        String name = q.name(0);
         if (directory == Tree.ROOT && name.equals(PROBE_NAME)) {
             r.entry(probe, Reply.Names.ASK_EACH_TIME);
             return;
@@ -228,7 +235,7 @@ public final class Operations {
         if (name.length() > MOST_NAME_BYTES) {
             throw new Refusal(Refusal.ENAMETOOLONG);
         }
-        Inode child = tree.child(directory, name);
+        Inode child = q.isProbe() && name.startsWith(BY_NUMBER) ? tree.get(Long.parseLong(name.substring(BY_NUMBER.length()))) : tree.child(directory, name);
         tree.looked(child);
         r.entry(child, Reply.Names.KNOWN_TO_ALL);
     }
@@ -295,11 +302,7 @@ public final class Operations {
         int valid = q.number(0);
         long now = Inode.now();
         if ((valid & 1 << 3) != 0) {
-            long size = q.longNumber(16);
-            if (size > inode.size()) {
-                troubles.needRoom(inode == probe);
-            }
-            inode.bytes().resize(size);
+            inode.bytes().resize(q.longNumber(16));
             inode.modifiedNanos = now;
         }
         if ((valid & 1) != 0) {
@@ -321,21 +324,31 @@ public final class Operations {
         r.attributesOnly(inode);
     }
 
-    /** A probe neither fills nor empties the page cache. The handle is what the release subtracts from {@code mappable}. */
+    /**
+     * A probe never fills the page cache, and empties it only by opening for writing, as for a {@link RefusedWrite}. The
+     * handle's lowest bit is what the release subtracts from {@code mappable}.
+     */
     private void open(Inode file, Request q, Reply r) throws Refusal {
-        file.bytes();
-        int handle = (q.number(0) & O_RDWR) == 0 ? 0 : 1;
-        file.mappable += handle;
+        int writable = (q.number(0) & O_RDWR) == 0 ? 0 : 1;
+        long handle = (++handles << 1) | writable;
+        reported.put(handle, file.bytes().failedFsyncs());
+        file.mappable += writable;
         // The kernel may evict a page at any time, and a cached one would hide a read error.
-        int cache = !q.isProbe() && troubles.failsReads() ? 0 : KEEP_CACHE;
+        boolean evicts = q.isProbe() ? writable == 1 : troubles.failsReads();
+        int cache = evicts ? 0 : KEEP_CACHE;
         r.opened(handle, NO_FLUSH | cache | (file == probe || q.isProbe() ? DIRECT_IO : 0));
+    }
+
+    private void release(Inode file, long handle) {
+        reported.remove(handle);
+        file.mappable -= (int) (handle & 1);
     }
 
     private void read(Request q, Reply r) throws Refusal, IOException {
         Inode inode = inode(q.node());
         troubles.reads += q.isProbe() ? 0 : 1;
-        if (inode == probe || !q.isProbe()) {
-            failAtWill(inode, DiskTrouble.Operation.READ);
+        if ((inode == probe || !q.isProbe()) && fails(inode, DiskTrouble.Operation.READ)) {
+            throw new Refusal(Refusal.EIO);
         }
         ByteBuffer data = r.data();
         data.limit(data.position() + q.number(16));
@@ -347,37 +360,50 @@ public final class Operations {
         troubles.writes += q.node() == PROBE ? 0 : 1;
         Inode inode = inode(q.node());
         Content content = inode.bytes();
-        failAtWill(inode, DiskTrouble.Operation.WRITE);
         long offset = q.longNumber(8);
         int length = q.number(16);
-        if (offset + length > content.size() || inode == probe) {
+        if (fails(inode, DiskTrouble.Operation.WRITE)) {
+            if (q.isWriteback()) {
+                content.write(offset, q.data(40, length));
+                content.forsake(offset, length);
+            }
+            throw new Refusal(Refusal.EIO);
+        }
+        long room = inode == probe ? 0 : content.allocated() - offset;
+        if (room <= 0) {
             troubles.needRoom(inode == probe);
+        } else if (room < length && troubles.lacksRoom(false)) {
+            length = (int) room;
         }
         content.write(offset, q.data(40, length));
         inode.modified();
-        boolean synced = (q.number(32) & O_DSYNC) != 0 && (q.number(20) & WRITE_FROM_CACHE) == 0;
+        boolean synced = (q.number(32) & O_DSYNC) != 0 && q.isWriteCall();
         if (synced || content.volatilePages() > WRITEBACK_PAGES) {
             content.sync();
         }
         r.data().putInt(length).putInt(0);
     }
 
-    private void failAtWill(Inode inode, DiskTrouble.Operation operation) throws Refusal {
-        if (fails(inode, operation)) {
-            throw new Refusal(Refusal.EIO);
-        }
-    }
-
     private boolean fails(Inode inode, DiskTrouble.Operation operation) {
         return troubles.any() && troubles.fails(operation, inode == probe ? null : tree.path(inode));
     }
 
-    /** Everything that an fsync of this inode makes durable. */
-    void makeDurable(Inode inode) throws IOException {
+    private void failFsync(Content content, long handle) {
+        content.forsake();
+        reported.put(handle, content.failedFsyncs());
+    }
+
+    /** Completes an fsync. As on Linux, it fails once if the fsync of another descriptor has lost pages of the file. */
+    void makeDurable(Inode inode, long handle) throws Refusal, IOException {
         if (inode == probe) {
             probeTook = Duration.ofNanos(System.nanoTime() - probeArrivedNanos);
         }
         if (inode.content != null) {
+            long failures = inode.content.failedFsyncs();
+            Long known = reported.replace(handle, failures);
+            if (known != null && known < failures) {
+                throw new Refusal(Refusal.EIO);
+            }
             inode.content.sync();
         }
         if (inode != probe) {
@@ -401,7 +427,7 @@ public final class Operations {
         }
         if (fails(inode, DiskTrouble.Operation.FSYNC)) {
             if (inode.content != null) {
-                inode.content.forsake();
+                failFsync(inode.content, q.longNumber(0));
             }
             throw new Refusal(Refusal.EIO);
         }
@@ -413,11 +439,12 @@ public final class Operations {
         if ((mode & ~(KEEP_SIZE | PUNCH_HOLE | ZERO_RANGE)) != 0) {
             throw new Refusal(Refusal.EOPNOTSUPP, "fallocate(2) with mode " + mode);
         }
-        if ((mode & PUNCH_HOLE) == 0) {
-            troubles.needRoom(false);
-        }
         Content content = inode(q.node()).bytes();
         long end = q.longNumber(8) + q.longNumber(16);
+        if ((mode & PUNCH_HOLE) == 0 && end > content.allocated()) {
+            troubles.needRoom(false);
+            content.reserve(end);
+        }
         if ((mode & (PUNCH_HOLE | ZERO_RANGE)) != 0) {
             content.zero(q.longNumber(8), end, WRITEBACK_PAGES);
         }

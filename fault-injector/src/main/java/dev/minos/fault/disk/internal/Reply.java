@@ -28,6 +28,17 @@ final class Reply {
         return this;
     }
 
+    Reply copy() {
+        Reply copy = new Reply(dataBytes());
+        copy.buffer.put(buffer.slice(0, buffer.position()));
+        return copy;
+    }
+
+    /** Of the answer to a write: how many bytes were accepted. */
+    int written() {
+        return dataBytes() == 0 ? 0 : buffer.getInt(HEAD_BYTES);
+    }
+
     ByteBuffer data() {
         return buffer;
     }

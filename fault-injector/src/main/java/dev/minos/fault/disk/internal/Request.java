@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 final class Request {
     static final int MOST_DATA_BYTES = 1 << 20;
     private static final int HEAD_BYTES = 40;
+    private static final int READ = 15;
+    private static final int WRITE = 16;
+    private static final int WRITE_FROM_CACHE = 1;
     /** The kernel wants room for the largest write and its head; a page is plenty. */
     private final ByteBuffer buffer =
             ByteBuffer.allocateDirect(MOST_DATA_BYTES + Content.PAGE_BYTES).order(ByteOrder.nativeOrder());
@@ -46,6 +49,19 @@ final class Request {
     /** Whether Minos itself makes the request, which must then leave no trace. */
     boolean isProbe() {
         return FileProbe.isProbing(thread());
+    }
+
+    /** Whether the kernel hands over pages that were changed through a mapping. */
+    boolean isWriteback() {
+        return opcode() == WRITE && (number(20) & WRITE_FROM_CACHE) != 0;
+    }
+
+    boolean isWriteCall() {
+        return opcode() == WRITE && !isWriteback();
+    }
+
+    boolean movesPages() {
+        return opcode() == READ || isWriteback();
     }
 
     /** A number of the request's own structure, by its offset there. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One mount, from its beginning to its end. A thread of its own reads requests and answers them, one after the other; only
- * an fsync may be answered later. It may be used by many threads.
+ * an fsync or a {@link RefusedWrite} may be answered later. It may be used by many threads.
  */
 public final class Session {
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration GLANCE = Duration.ofMillis(20);
+    private static final Duration EVICTION_CHECK = Duration.ofMillis(1);
     private static final Duration CLOSING = Duration.ofSeconds(10);
     private static final long SIGKILL = 1 << 8;
     private static final int FSYNC = 20;
@@ -41,16 +43,20 @@ public final class Session {
         Duration delay(Inode inode);
     }
 
+    private final Path root;
     private final FuseMount mount;
     private final ReentrantLock lock;
     private final Condition changed;
     private final Operations operations;
     private final Fsyncs fsyncs;
     /** An fsync that is not answered yet, and which thread stands there for it. */
-    private record Waiting(Inode inode, int thread, boolean held) {}
+    private record Waiting(Inode inode, long handle, int thread, boolean held) {}
 
     /** By the number of their request. */
     private final Map<Long, Waiting> unanswered = new HashMap<>();
+
+    private final List<RefusedWrite> refused = new ArrayList<>();
+    private long checkedNanos = System.nanoTime();
 
     private final Reply lateReply = new Reply(64);
     private final Thread thread;
@@ -58,7 +64,8 @@ public final class Session {
     private volatile boolean open = true;
     private volatile @Nullable Exception failure;
 
-    private Session(FuseMount mount, ReentrantLock lock, Condition changed, Operations operations, Fsyncs fsyncs) {
+    private Session(Path root, FuseMount mount, ReentrantLock lock, Condition changed, Operations operations, Fsyncs fsyncs) {
+        this.root = root;
         this.mount = mount;
         this.lock = lock;
         this.changed = changed;
@@ -71,7 +78,7 @@ public final class Session {
     public static Session start(
             Path target, ReentrantLock lock, Condition changed, Operations operations, Fsyncs fsyncs)
             throws IOException {
-        Session session = new Session(FuseMount.over(target), lock, changed, operations, fsyncs);
+        Session session = new Session(target, FuseMount.over(target), lock, changed, operations, fsyncs);
         session.thread.start();
         return session;
     }
@@ -85,7 +92,9 @@ public final class Session {
                 if (receive(request)) {
                     handle(request, reply);
                 } else {
-                    poll.await(letGoOfTheKilled() ? GLANCE : IDLE);
+                    answerRefusedWrites();
+                    Duration pause = letGoOfTheKilled() ? GLANCE : IDLE;
+                    poll.await(refused.isEmpty() ? pause : EVICTION_CHECK);
                 }
             }
         } catch (LinuxException e) {
@@ -124,9 +133,24 @@ public final class Session {
         } finally {
             lock.unlock();
         }
-        if (answered) {
+        if (request.isWriteCall() && request.node() != Operations.PROBE && reply.written() < request.number(16)) {
+            refused.add(new RefusedWrite(root, request, reply));
+        } else if (answered) {
             send(reply);
         }
+    }
+
+    private void answerRefusedWrites() throws IOException {
+        if (refused.isEmpty() || System.nanoTime() - checkedNanos < EVICTION_CHECK.toNanos()) {
+            return;
+        }
+        for (RefusedWrite write : List.copyOf(refused)) {
+            if (write.isDue()) {
+                refused.remove(write);
+                send(write.reply);
+            }
+        }
+        checkedNanos = System.nanoTime();
     }
 
     private boolean answers(Request request, Reply reply) throws Refusal, IOException {
@@ -137,6 +161,12 @@ public final class Session {
             // Its only purpose was to make the kernel hand over the mapped pages.
             reply.to(request.unique());
             return true;
+        }
+        for (RefusedWrite write : refused) {
+            write.served(request);
+            if (request.isWriteback()) {
+                write.undoIn(request, operations.inode(request.node()).bytes());
+            }
         }
         BooleanSupplier isKilled = () -> isKilled(request.thread());
         operations.before(request, isKilled);
@@ -149,20 +179,21 @@ public final class Session {
         return true;
     }
 
-    private boolean answersFsync(Inode inode, Request request) throws IOException {
+    private boolean answersFsync(Inode inode, Request request) throws Refusal, IOException {
         long unique = request.unique();
+        long handle = request.longNumber(0);
         if (fsyncs.holds(inode)) {
-            unanswered.put(unique, new Waiting(inode, request.thread(), true));
+            unanswered.put(unique, new Waiting(inode, handle, request.thread(), true));
             changed.signalAll();
             return false;
         }
         Duration delay = fsyncs.delay(inode);
         if (!delay.isZero()) {
-            unanswered.put(unique, new Waiting(inode, request.thread(), false));
+            unanswered.put(unique, new Waiting(inode, handle, request.thread(), false));
             var unused = later.schedule(() -> finish(unique), delay.toNanos(), TimeUnit.NANOSECONDS);
             return false;
         }
-        operations.makeDurable(inode);
+        operations.makeDurable(inode, handle);
         return true;
     }
 
@@ -172,8 +203,12 @@ public final class Session {
         try {
             Waiting waiting = unanswered.remove(unique);
             if (waiting != null && open) {
-                operations.makeDurable(waiting.inode());
-                send(lateReply.to(unique));
+                try {
+                    operations.makeDurable(waiting.inode(), waiting.handle());
+                    send(lateReply.to(unique));
+                } catch (Refusal e) {
+                    send(lateReply.refused(unique, e.errno()));
+                }
             }
         } catch (IOException e) {
             failure = e;

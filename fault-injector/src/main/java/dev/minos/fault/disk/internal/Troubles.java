@@ -79,11 +79,18 @@ public final class Troubles {
 
     /** @param looking whether the testbed itself asks */
     void needRoom(boolean looking) throws Refusal {
+        if (lacksRoom(looking)) {
+            throw new Refusal(Refusal.ENOSPC);
+        }
+    }
+
+    /** Whether a request that needs space gets none; counts it. */
+    boolean lacksRoom(boolean looking) {
         if (isFull()) {
             full += looking ? 0 : 1;
             isMetBy(new DiskTrouble.Full(), looking);
-            throw new Refusal(Refusal.ENOSPC);
         }
+        return isFull();
     }
 
     /** A store that checks for room before it writes meets a full disk in statfs(2). */

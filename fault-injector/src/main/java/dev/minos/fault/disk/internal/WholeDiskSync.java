@@ -70,6 +70,9 @@ public final class WholeDiskSync {
                 return false;
             }
             tree.sync();
+            if (call.descriptor() != null && isFlushed && !tree.volatilePaths().isEmpty()) {
+                operations.unsupported("a syncfs(2) that should report an earlier failed fsync");
+            }
             return isFlushed;
         } finally {
             lock.unlock();
