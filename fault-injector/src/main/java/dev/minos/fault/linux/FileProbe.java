@@ -171,7 +171,8 @@ public final class FileProbe {
     }
 
     private static int currentThread() throws IOException {
-        return Integer.parseInt(String.valueOf(Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName()));
+        return Integer.parseInt(String.valueOf(
+                Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName()));
     }
 
     /** The lowest descriptor of the JDK's {@code lib/modules}, or that of the standard error if there is none. */

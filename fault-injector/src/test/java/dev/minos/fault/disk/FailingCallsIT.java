@@ -51,7 +51,8 @@ class FailingCallsIT {
         @Override
         public void run() throws Exception {
             try (OneNode node = new OneNode("true")) {
-                Process calls = new ProcessBuilder("python3", script(), "ours", "" + node.data(), "" + Inside.seed(), "8")
+                Process calls = new ProcessBuilder(
+                                "python3", script(), "ours", "" + node.data(), "" + Inside.seed(), "8")
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
                 try (BufferedReader faults = calls.inputReader(UTF_8);

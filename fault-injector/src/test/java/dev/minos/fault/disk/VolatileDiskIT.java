@@ -233,7 +233,8 @@ class VolatileDiskIT {
                 }
                 try (Injection full = injector.inject(Fault.parse("disk-full n1"))) {
                     assertTrue(full.isInstalled(), full.entry().toString());
-                    assertFails(write + " bs=4096", "No space left");
+                    assertFails(write, "No space left");
+                    assertTrue(node.disk.unsupportedCalls().contains("which ext4 accepts"));
                     assertFails("mkdir " + node.data() + "/directory", "No space left");
                     assertWorks("cat " + node.data() + "/log");
                     assertEquals(0, Files.getFileStore(node.data()).getUsableSpace());

@@ -25,7 +25,7 @@ VISIBLE = 'reads and mappings show the accepted bytes and no refused ones'
 REPORTED = 'a failed writeback is reported once to each descriptor that was open'
 DURABLE = 'a page that was synced after its last change survives a power failure'
 SPARSE = 'ftruncate needs no space'
-ALLOCATED = 'a full disk accepts a write as far as its blocks are allocated'
+ALLOCATED = 'a full disk accepts a write within allocated blocks that begins in the file or in reserved space'
 
 
 class Ext4:
@@ -215,9 +215,10 @@ class File:
             assert LIBC.fallocate64(self.any(), KEEP_SIZE, ctypes.c_int64(size), ctypes.c_int64(reserved)) == 0
         self.settle()
         room = -size % PAGE + reserved
+        overlap = 0 if reserved else 1  # The manual lists an append within the last block as a difference.
         with under('disk-full'):
             require(ALLOCATED, attempt(os.posix_fallocate, self.any(), 0, PAGE) == 0)
-            require(ALLOCATED, self.write_at(size, room) == room)
+            require(ALLOCATED, self.write_at(size - overlap, overlap + room) == overlap + room)
             self.write_at(len(self.expected) - r.choice([0, 100, PAGE]), 3 * PAGE)
         self.grow()
 

@@ -225,7 +225,8 @@ public final class Content implements AutoCloseable {
 
     /** The writeback of these mapped pages has failed, which the kernel reports itself. */
     void forsake(long offset, int length) {
-        forsaken.addAll(pages.subMap(offset / PAGE_BYTES, (offset + length - 1) / PAGE_BYTES + 1).keySet());
+        forsaken.addAll(pages.subMap(offset / PAGE_BYTES, (offset + length - 1) / PAGE_BYTES + 1)
+                .keySet());
     }
 
     /** How many fsyncs have forsaken pages. */
@@ -237,9 +238,14 @@ public final class Content implements AutoCloseable {
         reserved = Math.max(reserved, end);
     }
 
+    /** The size, or the end of the reserved space if that is greater. */
+    long claimed() {
+        return Math.max(size, reserved);
+    }
+
     /** The offset up to which a write needs no new block. Holes count as allocated. */
     long allocated() {
-        return (Math.max(size, reserved) + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+        return (claimed() + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }
 
     /** The power has failed: only what is durable is left. Returns how many pages were lost. */

@@ -235,7 +235,9 @@ public final class Operations {
         if (name.length() > MOST_NAME_BYTES) {
             throw new Refusal(Refusal.ENAMETOOLONG);
         }
-        Inode child = q.isProbe() && name.startsWith(BY_NUMBER) ? tree.get(Long.parseLong(name.substring(BY_NUMBER.length()))) : tree.child(directory, name);
+        Inode child = q.isProbe() && name.startsWith(BY_NUMBER)
+                ? tree.get(Long.parseLong(name.substring(BY_NUMBER.length())))
+                : tree.child(directory, name);
         tree.looked(child);
         r.entry(child, Reply.Names.KNOWN_TO_ALL);
     }
@@ -369,12 +371,7 @@ public final class Operations {
             }
             throw new Refusal(Refusal.EIO);
         }
-        long room = inode == probe ? 0 : content.allocated() - offset;
-        if (room <= 0) {
-            troubles.needRoom(inode == probe);
-        } else if (room < length && troubles.lacksRoom(false)) {
-            length = (int) room;
-        }
+        length = fitting(inode, offset, length);
         content.write(offset, q.data(40, length));
         inode.modified();
         boolean synced = (q.number(32) & O_DSYNC) != 0 && q.isWriteCall();
@@ -382,6 +379,20 @@ public final class Operations {
             content.sync();
         }
         r.data().putInt(length).putInt(0);
+    }
+
+    /**
+     * How many bytes of a write have room. Unlike ext4, a full disk refuses an append that fits in the file's last block,
+     * because a brief fault would otherwise never reach a store with small records.
+     */
+    private int fitting(Inode file, long offset, int length) throws Refusal {
+        long room = file == probe ? 0 : file.bytes().allocated() - offset;
+        if ((file == probe || offset >= file.bytes().claimed()) && troubles.lacksRoom(file == probe)) {
+            throw new Refusal(
+                    Refusal.ENOSPC,
+                    room < length ? null : "an append within a file's last block on a full disk, which ext4 accepts");
+        }
+        return room < length && troubles.lacksRoom(file == probe) ? (int) room : length;
     }
 
     private boolean fails(Inode inode, DiskTrouble.Operation operation) {
@@ -441,8 +452,10 @@ public final class Operations {
         }
         Content content = inode(q.node()).bytes();
         long end = q.longNumber(8) + q.longNumber(16);
-        if ((mode & PUNCH_HOLE) == 0 && end > content.allocated()) {
-            troubles.needRoom(false);
+        if ((mode & PUNCH_HOLE) == 0) {
+            if (end > content.allocated()) {
+                troubles.needRoom(false);
+            }
             content.reserve(end);
         }
         if ((mode & (PUNCH_HOLE | ZERO_RANGE)) != 0) {

@@ -62,7 +62,8 @@ final class RefusedWrite {
 
     private boolean isBlocked() {
         try {
-            return Files.readString(Path.of("/proc/self/task/" + thread.get() + "/stat")).contains(") D ");
+            return Files.readString(Path.of("/proc/self/task/" + thread.get() + "/stat"))
+                    .contains(") D ");
         } catch (IOException notRunning) {
             return false;
         }

@@ -64,7 +64,8 @@ public final class Session {
     private volatile boolean open = true;
     private volatile @Nullable Exception failure;
 
-    private Session(Path root, FuseMount mount, ReentrantLock lock, Condition changed, Operations operations, Fsyncs fsyncs) {
+    private Session(
+            Path root, FuseMount mount, ReentrantLock lock, Condition changed, Operations operations, Fsyncs fsyncs) {
         this.root = root;
         this.mount = mount;
         this.lock = lock;
