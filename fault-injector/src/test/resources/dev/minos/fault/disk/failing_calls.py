@@ -100,7 +100,8 @@ def attempt(call, *arguments):
     try:
         return call(*arguments) or 0
     except OSError as error:
-        if error.errno not in (errno.EIO, errno.ENOSPC):
+        # On the shrunken loop device, ext4 also refuses some writes with ENOMEM.
+        if error.errno not in (errno.EIO, errno.ENOSPC, errno.ENOMEM):
             raise
         return -error.errno
 
