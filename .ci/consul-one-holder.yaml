@@ -14,11 +14,9 @@ workload:
     - {count: 3, rate: 20, mix: {strongest-read: 1}}
 warm-up: 2s
 time: 17s
-# Requests that time out can leave all locks held. A session may last twice its TTL, counted again from an election.
-recover-within: 40s
 schedule:
   - {fault: pause leader, for: 4s}
-  - {wait: 2s, fault: isolate leader, for: 3s, until: {writes: 10, within: 30s}}
+  - {wait: 2s, fault: isolate leader, for: 3s, until: {writes: 10, within: 15s}}
   - {wait: 2s, fault: kill leader, for: 2s}
   - {wait: 4s}
 quiet: 1s

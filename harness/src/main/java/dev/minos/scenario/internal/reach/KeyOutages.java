@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.reach;
 
+import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.internal.verdict.Liveness;
@@ -56,6 +57,9 @@ public final class KeyOutages {
         if (reply.outcome() == Outcome.OK) {
             own.tailSet(now - now % GRAIN_NANOS).clear();
             own.add(now);
+        }
+        // A lock that is refused because it is held is being served.
+        if (reply.outcome() == Outcome.OK || (reply.decided() && operation.f().equals(FencingPromise.ACQUIRE))) {
             Outage outage = ongoing.remove(key);
             if (outage != null && outage.failures.size() >= LEAST_FAILURES) {
                 ended.add(outage);

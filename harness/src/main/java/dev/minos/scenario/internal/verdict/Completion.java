@@ -14,9 +14,16 @@ import java.util.List;
  * @param kind one of {@link TrafficKinds}
  * @param isServed whether it succeeded or, for a conditional write, was rejected because of the key's value
  * @param completedNanos {@link #NEVER} if the client never got a result
+ * @param row its row in the history; {@link History#NONE} if it comes from a running client
  */
 record Completion(
-        String kind, boolean isWrite, Outcome outcome, boolean isServed, long invokedNanos, long completedNanos) {
+        String kind,
+        boolean isWrite,
+        Outcome outcome,
+        boolean isServed,
+        long invokedNanos,
+        long completedNanos,
+        int row) {
     static final long NEVER = -1;
 
     /** The operations that were invoked before the final reads, in the order of their completions. */
@@ -30,7 +37,7 @@ record Completion(
                         outcome == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
                 long completed = history.ended(i) == History.NEVER ? NEVER : history.completedNanos(i);
                 boolean isWrite = TrafficKinds.isWrite(workload, history, i);
-                all.add(new Completion(kind, isWrite, outcome, isServed, history.invokedNanos(i), completed));
+                all.add(new Completion(kind, isWrite, outcome, isServed, history.invokedNanos(i), completed, i));
             }
         }
         all.sort(Comparator.comparingLong(Completion::position));

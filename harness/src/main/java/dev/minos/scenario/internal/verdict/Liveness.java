@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds stalls: times longer than a bound in which a kind of request did not succeed although the store owed service. It
@@ -36,18 +37,25 @@ public final class Liveness {
     private final Map<String, Long> servedNanos = new TreeMap<>();
 
     private final List<Gap> gaps = new ArrayList<>();
+    private final HeldLocks locks = new HeldLocks();
 
-    private record Gap(String kind, long fromNanos, long toNanos) {}
+    private record Gap(String kind, long fromNanos, long toNanos, List<HeldLocks.Refusal> refusals) {}
 
     /**
      * @param kinds the kinds of request whose gaps count
      * @param isAsserted whether a stall is a failure; otherwise it is an outage, which is only reported
      * @param outlastsSlowNodes whether service is also owed while some nodes have a slow disk or processor
+     * @param lease how long a lock may stay held; zero for a workload without locks
      */
     public record Rule(
-            Set<String> kinds, Duration bound, boolean isAsserted, Promises promises, boolean outlastsSlowNodes) {
+            Set<String> kinds,
+            Duration bound,
+            boolean isAsserted,
+            Promises promises,
+            boolean outlastsSlowNodes,
+            Duration lease) {
         public Rule(Set<String> kinds, Duration bound, boolean isAsserted, Promises promises) {
-            this(kinds, bound, isAsserted, promises, false);
+            this(kinds, bound, isAsserted, promises, false, Duration.ZERO);
         }
 
         /** Of an external cluster whose faults it does not control, Minos cannot know whether a majority was healthy. */
@@ -61,7 +69,8 @@ public final class Liveness {
                             true,
                             promises,
                             // Few stores promise to replace a slow leader, so the author of a scenario must ask for it.
-                            scenario.timing().statesRecovery() && !scenario.generated());
+                            scenario.timing().statesRecovery() && !scenario.generated(),
+                            HeldLocks.lease(scenario.workload().kind()));
         }
 
         /** The stalls, with the entry of this check. */
@@ -99,7 +108,10 @@ public final class Liveness {
                     .flatMap(owed -> liveness.stallOfKeys(outages, owed))
                     .toList();
         }
-        return Stalls.NONE.and(stalls, rule, observed.machine()).observations();
+        return Stalls.NONE
+                .and(stalls, rule, observed.machine())
+                .observations()
+                .and(liveness.undecided(faults, observed.begunNanos(), observed.endNanos()));
     }
 
     private Stream<LivenessViolation> stallOfKeys(List<KeyOutage> outages, MajorityHealth.Stretch owed) {
@@ -135,7 +147,7 @@ public final class Liveness {
         begin(begunNanos);
         Completion.of(history, workload, endNanos).stream()
                 .filter(operation -> operation.position() < endNanos)
-                .forEach(this::completed);
+                .forEach(operation -> completed(operation, history));
         List<LivenessViolation> stalls = new ArrayList<>(takeEnded(faults, begunNanos));
         stalls.addAll(ongoing(faults, begunNanos, endNanos));
         return stalls;
@@ -145,11 +157,15 @@ public final class Liveness {
         servedNanos.replaceAll((kind, never) -> nanos);
     }
 
-    void completed(Completion operation) {
+    void completed(Completion operation, @Nullable History history) {
+        if (operation.isWrite() && !rule.lease().isZero() && rule.kinds().contains(Workload.WRITE)) {
+            locks.completed(operation, history == null ? null : history.operation(operation.row()));
+        }
         if (operation.isOk()) {
             served(operation.kind(), operation.completedNanos());
             if (operation.isWrite()) {
                 served(Workload.WRITE, operation.completedNanos());
+                locks.writeAcknowledged();
             }
         }
     }
@@ -158,10 +174,14 @@ public final class Liveness {
         Long last = servedNanos.get(kind);
         if (last != null && now > last) {
             if (now - last > rule.bound().toNanos()) {
-                gaps.add(new Gap(kind, last, now));
+                gaps.add(gap(kind, last, now));
             }
             servedNanos.put(kind, now);
         }
+    }
+
+    private Gap gap(String kind, long fromNanos, long toNanos) {
+        return new Gap(kind, fromNanos, toNanos, kind.equals(Workload.WRITE) ? locks.refusals() : List.of());
     }
 
     /** Whether {@link #takeEnded} has gaps to look at. */
@@ -185,8 +205,24 @@ public final class Liveness {
     /** The stalls since the last success of each kind. */
     List<LivenessViolation> ongoing(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
         return servedNanos.entrySet().stream()
-                .flatMap(last -> stallsIn(new Gap(last.getKey(), last.getValue(), nowNanos), faults, knownFromNanos))
+                .flatMap(last -> stallsIn(gap(last.getKey(), last.getValue(), nowNanos), faults, knownFromNanos))
                 .toList();
+    }
+
+    /** If only held locks excuse the time since the last write, the run has not shown that they ever expire. */
+    Observations undecided(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
+        long from = Math.max(servedNanos.getOrDefault(Workload.WRITE, nowNanos), knownFromNanos);
+        Gap gap = gap(Workload.WRITE, from, nowNanos);
+        if (gap.refusals().isEmpty()
+                || owed(faults, from, nowNanos).findAny().isEmpty()
+                || stallsIn(gap, faults, from).findAny().isPresent()) {
+            return Observations.NONE;
+        }
+        String sentence = String.format(
+                Locale.ROOT,
+                "all locks were held for the last %.1f s, and the run ended before they had to expire",
+                (nowNanos - from) / 1e9);
+        return Observations.of(List.of(), List.of(Clause.Kind.STALL.saying(sentence)));
     }
 
     private Stream<LivenessViolation> stallsIn(Gap gap, List<FaultTimeline.Span> faults, long knownFromNanos) {
@@ -197,7 +233,15 @@ public final class Liveness {
         String what = gap.kind().equals(Workload.WRITE)
                 ? "no write was acknowledged"
                 : "no " + gap.kind() + " read succeeded";
-        return owed(faults, from, gap.toNanos()).map(owed -> violation(what, owed.fromNanos(), owed.toNanos()));
+        List<MajorityHealth.Stretch> unserved = new ArrayList<>();
+        for (HeldLocks.Refusal refusal : gap.refusals()) {
+            if (refusal.nanos() > from && refusal.isWithin(rule.lease(), faults)) {
+                owed(faults, from, refusal.nanos()).forEach(unserved::add);
+                from = refusal.nanos();
+            }
+        }
+        owed(faults, from, gap.toNanos()).forEach(unserved::add);
+        return unserved.stream().map(owed -> violation(what, owed.fromNanos(), owed.toNanos()));
     }
 
     /** The times beyond the bound in which the store owed service throughout. */

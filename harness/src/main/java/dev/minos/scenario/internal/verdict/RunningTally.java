@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injector;
+import dev.minos.history.History;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
@@ -101,9 +102,15 @@ public final class RunningTally {
     /** A client has its answer, or has given up. */
     public synchronized void completed(String kind, Reply reply, long askedNanos, long nowNanos) {
         Completion operation = new Completion(
-                kind, kind.equals(Workload.WRITE), reply.outcome(), reply.decided(), askedNanos, nowNanos);
+                kind,
+                kind.equals(Workload.WRITE),
+                reply.outcome(),
+                reply.decided(),
+                askedNanos,
+                nowNanos,
+                History.NONE);
         traffic.completed(operation);
-        liveness.completed(operation);
+        liveness.completed(operation, null);
         latestNanos = Math.max(latestNanos, nowNanos);
         longestStallNanos = Math.max(longestStallNanos, nowNanos - acknowledgedNanos);
         if (operation.isOk() && kind.equals(Workload.WRITE)) {
@@ -182,7 +189,8 @@ public final class RunningTally {
     public synchronized Observations stalls() {
         stalls = withStalls(liveness.takeEnded(spans(), knownFromNanos));
         return withStalls(liveness.ongoing(spans(), knownFromNanos, latestNanos))
-                .observations();
+                .observations()
+                .and(liveness.undecided(spans(), knownFromNanos, latestNanos));
     }
 
     /** So far, in a few words. */

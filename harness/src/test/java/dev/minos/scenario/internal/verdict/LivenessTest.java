@@ -113,7 +113,8 @@ final class LivenessTest {
     @Test
     void aSlowMinorityExcusesAStallUnlessTheScenarioAsksForProgress() {
         Duration bound = Duration.ofNanos(50);
-        Liveness.Rule asked = new Liveness.Rule(Set.of("write", "consistent"), bound, true, Promises.DEFAULT, true);
+        Liveness.Rule asked =
+                new Liveness.Rule(Set.of("write", "consistent"), bound, true, Promises.DEFAULT, true, Duration.ZERO);
         for (String line : List.of("slow-fsync %s 3s", "delay log-sync %s 3s", "cpu %s 2%%")) {
             for (List<String> slow : List.of(List.of("n1"), List.of("n1", "n2"))) {
                 List<FaultTimeline.Span> faults = List.of(
