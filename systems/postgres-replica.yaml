@@ -13,6 +13,8 @@ nodes: 2
 program: postgres
 path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
 user: postgres
+# The fast shutdown of pg_ctl. After SIGTERM, the server waits until all clients have disconnected.
+stop: {signal: SIGINT}
 
 files:
   # No role needs a password, so only roles that are not superusers may connect.

@@ -11,6 +11,8 @@ nodes: 1
 program: postgres
 path: ['/usr/lib/postgresql/*/bin', '/usr/pgsql-*/bin']
 user: postgres
+# The fast shutdown of pg_ctl. After SIGTERM, the server waits until all clients have disconnected.
+stop: {signal: SIGINT}
 
 files:
   # Clients log in without a password, so only a role without privileges may connect.

@@ -77,6 +77,10 @@ final class ArchitectureTest {
             "history.internal.format.HistoryFile",
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
+            "fault.internal.process.GracefulStop",
+            // The shared memory of a local cluster, which its clocks use too.
+            "fault.internal.process.SharedMemory",
+            "fault.internal.process.LocalClock",
             // Nodes in containers, whose links are filtered as those of hosts are.
             "system.internal.compose",
             "fault.ssh.internal.Shell",

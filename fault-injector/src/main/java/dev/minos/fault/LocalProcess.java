@@ -3,7 +3,9 @@ package dev.minos.fault;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.process.LocalClock;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.fault.internal.support.Threads;
 import java.io.File;
 import java.io.IOException;
@@ -29,6 +31,7 @@ public final class LocalProcess implements NodeProcess {
     /** Null unless stdin and stdout are pipes. */
     private final @Nullable Consumer<Process> onStart;
 
+    private volatile @Nullable SharedMemory memory;
     private @Nullable Process process;
     private @Nullable Process strober;
     private boolean paused;
@@ -56,6 +59,12 @@ public final class LocalProcess implements NodeProcess {
 
     public LocalProcess(Spec spec, ProcessGuard guard) {
         this(spec, guard, exit -> {});
+    }
+
+    /** From its next start on, the process uses this shared memory, or the machine's if it is null. Not API. */
+    public LocalProcess using(@Nullable SharedMemory ofCluster) {
+        memory = ofCluster;
+        return this;
     }
 
     ProcessGuard guard() {
@@ -109,6 +118,9 @@ public final class LocalProcess implements NodeProcess {
             builder.redirectError(log);
         }
         builder.environment().putAll(spec.environment());
+        if (memory != null) {
+            memory.enter(builder);
+        }
         paused = false;
         ProcessLog.Life next = life.next(exitCode());
         Process started = start(builder);
@@ -131,7 +143,7 @@ public final class LocalProcess implements NodeProcess {
     private void exited(Process ended, ProcessLog.Life its) {
         boolean asked = its.exited(ended.exitValue());
         try {
-            LocalClock.sweep(ended.pid());
+            LocalClock.sweep(ended.pid(), memory);
             guard.forget(ended.pid());
         } catch (IOException e) {
             // The guard has ended before its charge: it has killed it.
@@ -178,6 +190,12 @@ public final class LocalProcess implements NodeProcess {
 
     @Override
     public synchronized int stop(Duration patience) throws IOException {
+        boolean ignored = stopGracefully(GracefulStop.bySigterm(patience));
+        return exitCode().orElseThrow();
+    }
+
+    @Override
+    public synchronized boolean stopGracefully(GracefulStop how) throws IOException {
         Process running = running();
         life.signal(Kind.SIGTERM);
         if (isStrobed()) {
@@ -187,11 +205,17 @@ public final class LocalProcess implements NodeProcess {
             resume();
         }
         List<ProcessHandle> family = running.descendants().toList();
-        running.toHandle().destroy();
-        long deadline = System.nanoTime() + patience.toNanos();
+        if (how.isSigterm()) {
+            running.toHandle().destroy();
+        } else {
+            signal(how.signal(), List.of(running.pid()));
+        }
+        long deadline = System.nanoTime() + how.within().toNanos();
+        boolean isGraceful = true;
         try {
-            awaitExit(running, patience);
+            awaitExit(running, how.within());
         } catch (IOException tooSlow) {
+            isGraceful = false;
             kill();
         }
         // A script that has started the store may have ended without it.
@@ -199,8 +223,9 @@ public final class LocalProcess implements NodeProcess {
         if (!Waiting.until(() -> areGone(family), Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
             family.forEach(ProcessHandle::destroyForcibly);
             await(() -> areGone(family), "exit with all its child processes");
+            return false;
         }
-        return running.exitValue();
+        return isGraceful;
     }
 
     /**

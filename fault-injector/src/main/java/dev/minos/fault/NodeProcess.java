@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.life.ProcessLog;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.support.Names;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,6 +51,16 @@ public interface NodeProcess extends AutoCloseable {
 
     /** SIGTERM, and SIGKILL when the process is still there after {@code patience}. Returns its exit code. */
     int stop(Duration patience) throws IOException;
+
+    /** How this node is to be stopped. Not API. */
+    default GracefulStop gracefulStop() {
+        return GracefulStop.DEFAULT;
+    }
+
+    /** Stops the node, and returns whether all its processes exited without SIGKILL. Not API. */
+    default boolean stopGracefully(GracefulStop how) throws IOException {
+        return stop(how.within()) != GracefulStop.KILLED;
+    }
 
     /** SIGKILL when it runs, then start. */
     default void restart() throws IOException {

@@ -45,9 +45,6 @@ public final class Means implements AutoCloseable {
     static Means open(Set<Need> needs, List<String> nodes, NodeHosts ground, long seed) throws IOException {
         Means means = new Means();
         try {
-            if (needs.contains(Need.CLOCK) && NamespaceTestbed.inside()) {
-                NamespaceTestbed.ownSharedMemory();
-            }
             for (String node : nodes) {
                 Files.createDirectories(ground.home(node));
                 if (needs.contains(Need.CLOCK) && ground.clockObstacle(node) == null) {

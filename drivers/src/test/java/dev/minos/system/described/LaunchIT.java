@@ -2,14 +2,19 @@ package dev.minos.system.described;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Tools;
+import dev.minos.fault.internal.process.GracefulStop;
+import dev.minos.fault.internal.support.Directories;
+import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.Rig;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
@@ -208,6 +213,73 @@ final class LaunchIT {
         assertThrows(
                 SystemFileException.class,
                 () -> new DescribedSystem(description, 1, directory.resolve("wrong"), wrong, 1, Rig.plain()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INT", "QUIT"})
+    void aStopSendsTheSignalOfTheFile(String signal) throws Exception {
+        try (DescribedSystem system = system(1, """
+                command: [sh, -c, 'trap "exit 7" %s; touch data/up; while :; do sleep 0.05; done']
+                ready: [test, -f, '{data}/up']
+                stop: {signal: SIG%s}
+                """.formatted(signal, signal))) {
+            system.start(PATIENCE);
+            Effect stop = Fault.parse("stop n1").on(system);
+            stop.install();
+            assertEquals(7, system.process("n1").exitCode().orElseThrow());
+            assertNull(stop.installed().facts().get(GracefulStop.FORCED));
+            assertEquals(List.of(), system.crashes());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '^',
+            value = {
+                "stop n1 ^ command: [sh, deaf.sh]",
+                "roll n1 ^ command: [sh, -c, 'sh deaf.sh & wait']",
+                "stop n1 ^ command: [sleep, 600]; processes: {side: [sh, deaf.sh]}"
+            })
+    void aStopIsNotGracefulIfAnyProcessNeedsSigkill(String fault, String keys) throws Exception {
+        try (DescribedSystem system = system(1, """
+                files: {deaf.sh: 'trap "" TERM; touch data/up; exec sleep 600'}
+                ready: [test, -f, '{data}/up']
+                stop: {within: 100ms}
+                """ + keys.replace("; ", "\n"))) {
+            system.start(PATIENCE);
+            Effect stop = Fault.parse(fault).on(system);
+            stop.install();
+            assertEquals(
+                    "n1 did not stop within 100ms and needed SIGKILL",
+                    stop.installed().facts().get(GracefulStop.FORCED));
+        }
+    }
+
+    @Test
+    void sharedMemoryBelongsToOneClusterAndOutlivesItsProcesses() throws Exception {
+        assumeTrue(NamespaceTestbed.obstacle() == null, "this machine allows no namespaces");
+        Path out = Files.createTempDirectory(Path.of("/dev/shm"), "launch it");
+        Path segment = Path.of(out + ".segment");
+        SystemDescription description = SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
+                command: [sh, -c, 'echo start >> "$0"; cp "$0" seen; readlink /proc/self/ns/ipc > ipc; exec sleep 600', '%s']
+                ready: [test, -s, '{home}/ipc']
+                """.formatted(segment));
+        try (DescribedSystem one = new DescribedSystem(description, 1, directory, Map.of(), 1, Rig.plain());
+                DescribedSystem other = new DescribedSystem(description, 1, out, Map.of(), 1, Rig.plain())) {
+            one.start(PATIENCE);
+            other.start(PATIENCE);
+            Files.delete(directory.resolve("n1/ipc"));
+            injectAndHeal(one, "kill n1");
+
+            assertEquals("start\nstart\n", read("n1/seen"));
+            assertEquals("start\n", Files.readString(out.resolve("n1/seen")));
+            assertNotEquals(read("n1/ipc"), Files.readString(out.resolve("n1/ipc")));
+            assertFalse(Files.exists(segment));
+        } finally {
+            Files.deleteIfExists(segment);
+            Directories.empty(out);
+            Files.delete(out);
+        }
     }
 
     @Test

@@ -56,6 +56,8 @@ final class LaunchKeysTest {
                 "peers: {each: a, arguments: b}  ^ needs either 'each' or 'arguments'",
                 "peers: {arguments: ['{data}']}  ^ '{data}' is not available here",
                 "tls: {verify: false, ca: a.pem} ^ 'verify: false' cannot be combined",
+                "stop: {signal: SIGKILL}         ^ 'SIGKILL' is not a stop signal",
+                "stop: {within: 0s}              ^ 'within' must be between 1ms and 1h",
                 "user: -x                        ^ '-x' is not the name of a user",
                 "path: [bin]                     ^ starts with / or {here}",
                 "path: ['/a:/b']                 ^ is one directory",

@@ -62,7 +62,8 @@ public final class NamespaceTestbed {
 
     /**
      * Gives the testbed a /dev/shm of its own, which ends with it: libfaketime leaves files there that are named after
-     * processes, and in namespaces of processes pids repeat.
+     * processes, and in namespaces of processes pids repeat. It hides all that was there, so call it before any
+     * process starts. The clusters of a run do not need it, because each has its own.
      */
     public static void ownSharedMemory() throws IOException {
         if (!inside()) {

@@ -1,5 +1,7 @@
 package dev.minos.fault.ssh;
 
+import static dev.minos.fault.internal.process.GracefulStop.KILLED;
+
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.CgroupLimit;
 import dev.minos.fault.Cgroups;
@@ -11,6 +13,7 @@ import dev.minos.fault.StrobeScript;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.ssh.internal.HostNiceness;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,8 +35,6 @@ public final class RemoteProcess implements NodeProcess {
     private static final Duration EXIT = Duration.ofSeconds(2);
     /** Ten a second. */
     private static final int START_LOOKS = 100;
-    /** The exit code of a shell's child that SIGKILL has ended. */
-    private static final int KILLED = 137;
 
     private static final AtomicLong INSTANCES = new AtomicLong();
 
@@ -128,6 +129,12 @@ public final class RemoteProcess implements NodeProcess {
 
     @Override
     public synchronized int stop(Duration patience) throws IOException {
+        boolean ignored = stopGracefully(GracefulStop.bySigterm(patience));
+        return exitCode().orElse(KILLED);
+    }
+
+    @Override
+    public synchronized boolean stopGracefully(GracefulStop how) throws IOException {
         requireRunning();
         life.signal(Kind.SIGTERM);
         if (isStrobed()) {
@@ -136,17 +143,30 @@ public final class RemoteProcess implements NodeProcess {
         if (paused) {
             resume();
         }
-        String ignored = ssh.run("kill -TERM " + pid);
-        if (!holds("! " + running(), patience)) {
+        String ignored = ssh.run("kill -" + how.signal() + " " + pid);
+        long deadline = System.nanoTime() + how.within().toNanos();
+        if (!holdsBy("! " + running(), deadline)) {
             kill();
-        } else {
-            // The shell that waits for the node still has to write down how it ended.
-            boolean written = holds("[ -s " + SshConnection.quote(stem + ".exit") + " ]", EXIT);
-            if (written) {
-                forget();
+            return false;
+        }
+        // The shell that waits for the node still has to write down how it ended.
+        if (holds("[ -s " + SshConnection.quote(stem + ".exit") + " ]", EXIT)) {
+            // A script that has started the store may have ended without it.
+            ignored = ssh.run("kill -TERM -- -" + group + " 2>/dev/null; :");
+        }
+        boolean isGraceful = holdsBy("[ -z \"$(" + members() + ")\" ]", deadline);
+        forget();
+        return isGraceful;
+    }
+
+    /** One remote command may not take as long as a stop. */
+    private boolean holdsBy(String condition, long deadlineNanos) throws IOException {
+        while (!holds(condition, Duration.ofNanos(deadlineNanos - System.nanoTime()))) {
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                return says(condition);
             }
         }
-        return exitCode().orElse(KILLED);
+        return true;
     }
 
     @Override
@@ -305,9 +325,12 @@ public final class RemoteProcess implements NodeProcess {
         if (!isAlive()) {
             return List.of();
         }
-        String pids = ssh.run("cat /proc/[0-9]*/stat 2>/dev/null" + " | sed -n 's/^\\([0-9]*\\) (.*) [^ZX] [0-9]* "
-                + group + " .*/\\1/p'");
-        return pids.lines().map(Long::valueOf).toList();
+        return ssh.run(members()).lines().map(Long::valueOf).toList();
+    }
+
+    /** A shell command that lists the live processes of the group. */
+    private String members() {
+        return "cat /proc/[0-9]*/stat 2>/dev/null | sed -n 's/^\\([0-9]*\\) (.*) [^ZX] [0-9]* " + group + " .*/\\1/p'";
     }
 
     @Override

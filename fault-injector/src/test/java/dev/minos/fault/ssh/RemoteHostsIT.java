@@ -19,6 +19,7 @@ import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.ssh.internal.Firewall;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
@@ -181,6 +182,28 @@ class RemoteHostsIT {
             assertEquals("", hosts.inside(1, "nft list tables"));
             assertEquals("", hosts.inside(3, "nft list tables"));
             hosts.removeFakes(); // JUnit would print a warning for each link.
+        }
+    }
+
+    @Test
+    void aStopSendsItsSignalAndReportsAChildThatNeededSigkill() throws Exception {
+        String obstacle = Hosts.obstacle();
+        assumeTrue(obstacle == null, String.valueOf(obstacle));
+        try (Hosts hosts = Hosts.start(directory, 1);
+                SshConnection ssh = SshConnection.open(hosts.host(1), Duration.ofSeconds(30))) {
+            Path home = ssh.path(directory + "/stopped");
+            for (String ignoredByChild : List.of("HUP", "TERM")) {
+                boolean isGraceful = ignoredByChild.equals("HUP");
+                GracefulStop how = new GracefulStop("INT", Duration.ofMillis(isGraceful ? 30_000 : 300));
+                String script = "trap 'exit 7' INT; (trap '' $0; touch $0; exec sleep 600) & wait";
+                List<String> command = how.around(List.of("sh", "-c", script, ignoredByChild));
+                NodeProcess process = new RemoteProcess(
+                        new NodeProcess.Spec("n1", command, Map.of(), home, home.resolve("log")), ssh, exit -> {});
+                process.start();
+                Await.until("the child to start", () -> Files.exists(home.resolve(ignoredByChild)));
+                assertEquals(isGraceful, process.stopGracefully(how));
+                assertTrue(!isGraceful || process.exitCode().orElseThrow() == 7, process::describe);
+            }
         }
     }
 

@@ -117,8 +117,8 @@ record EpisodeResult(
         boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
         Stream<String> struck = events.strikes().stream()
                 .flatMap(strike -> strike.during().isEmpty()
-                        ? Stream.of(strike.verb())
-                        : strike.during().stream().map(event -> strike.verb() + " " + event));
+                        ? Stream.of(strike.testedVerb())
+                        : strike.during().stream().map(event -> strike.testedVerb() + " " + event));
         Stream<String> disks = crashes.usedStrictDisk() ? Stream.of(FaultFamily.STRICT_DISK.text()) : Stream.of();
         return new Entry.Episode(
                 episode.number(),

@@ -12,6 +12,7 @@ import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.ssh.SshConnection;
@@ -325,6 +326,12 @@ final class Container implements NodeProcess {
         int ignored = stop(Duration.ZERO);
     }
 
+    /** The engine replaces SIGTERM with the stop signal of the service or its image. */
+    @Override
+    public GracefulStop gracefulStop() {
+        return GracefulStop.bySigterm(instance.service().stopGracePeriod());
+    }
+
     @Override
     public synchronized int stop(Duration patience) throws IOException {
         Run now = run;
@@ -336,11 +343,15 @@ final class Container implements NodeProcess {
             resume();
             String ignored = hook(now, "pre_stop", patience);
         }
+        String seconds = Long.toString(patience.plusMillis(999).toSeconds());
         network.stopping(() -> {
             // These fail if it has just exited, which the wait below decides.
             Commands.Result result = patience.isZero()
                     ? engine.attempt("kill", container)
-                    : engine.attempt("stop", "-t", Long.toString(Math.max(1, patience.toSeconds())), container);
+                    : Commands.run(
+                            engine.command("stop", "-t", seconds, container),
+                            patience.plus(Commands.PATIENCE),
+                            Commands.NEVER);
             if (now.paused && now.hasProcess()) {
                 engine.attempt("unpause", container);
                 engine.attempt("kill", container);

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.minos.fault.Durations;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +29,18 @@ record Service(String name, ObjectNode json) {
     static final String HEALTHY = "service_healthy";
     private static final String STARTED = "service_started";
     private static final String SERVICE = "service:";
+
+    /** Compose writes a duration as a sum, such as {@code 1m30s}. */
+    Duration stopGracePeriod() {
+        JsonNode period = json.path("stop_grace_period");
+        if (period.isMissingNode() || period.isNull()) {
+            return GracefulStop.DEFAULT.within();
+        }
+        String text = period.asText().replaceFirst("^\\d+$", "$0s");
+        return Stream.of(text.split("(?<=[a-z])(?=\\d)", -1))
+                .map(Durations::parse)
+                .reduce(Duration.ZERO, Duration::plus);
+    }
 
     /** The image, or what it is built from. */
     String image() {

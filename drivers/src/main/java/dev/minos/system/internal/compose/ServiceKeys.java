@@ -2,6 +2,7 @@ package dev.minos.system.internal.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.system.internal.spi.SystemFileException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -23,11 +24,11 @@ final class ServiceKeys {
             secrets security_opt shm_size stdin_open stop_signal storage_opt sysctls tmpfs tty ulimits user userns_mode uts
             volumes volumes_from working_dir""");
     /** Minos acts on these itself, because it orders, starts and connects the containers. */
-    private static final List<String> TAKEN_OVER =
-            words("depends_on links network_mode networks post_start pre_stop profiles restart scale");
+    private static final List<String> TAKEN_OVER = words(
+            "depends_on links network_mode networks post_start pre_stop profiles restart scale stop_grace_period");
     /** Labels could enrol the copy with the user's proxy or monitoring, and a second start needs the first one's image. */
-    private static final List<String> DROPPED = words(
-            "develop external_links label_file labels logging mac_address ports pull_refresh_after stop_grace_period");
+    private static final List<String> DROPPED =
+            words("develop external_links label_file labels logging mac_address ports pull_refresh_after");
     /** Those that the Compose file of the copy does not have. */
     static final List<String> REMOVED =
             Stream.concat(TAKEN_OVER.stream(), DROPPED.stream()).toList();
@@ -54,6 +55,11 @@ final class ServiceKeys {
                             "has '" + key + "', which Minos does not support. Override that in a second --compose file,"
                                     + " or give the service a profile.");
                 }
+            }
+            try {
+                Duration ignored = service.stopGracePeriod();
+            } catch (IllegalArgumentException e) {
+                throw file.mistake(service.name(), "has an invalid 'stop_grace_period': " + e.getMessage() + ".");
             }
             service.json().path("networks").forEach(use -> dropped.addAll(beyond(use, "aliases ipv4_address")));
             List<String> reaching = reaching(service.json());

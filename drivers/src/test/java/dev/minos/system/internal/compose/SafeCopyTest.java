@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.support.Directories;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -166,6 +168,15 @@ class SafeCopyTest {
     }
 
     @Test
+    void readsTheGracePeriodOrRefusesIt() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("stop_grace_period", "1m30.5s");
+        assertEquals(90_500, new Service("a", json).stopGracePeriod().toMillis());
+        IOException refusal =
+                assertThrows(IOException.class, () -> copy("services: {a: {image: etcd, stop_grace_period: soon}}"));
+        assertTrue(refusal.toString().contains("has an invalid 'stop_grace_period'"), refusal::toString);
+    }
+
+    @Test
     void namesWhatItDropsAndWhatReachesOutside() throws IOException {
         SafeCopy copy = copy("""
                 services:
@@ -177,7 +188,7 @@ class SafeCopyTest {
 
         assertEquals(
                 List.of(
-                        "dropped: networks.enable_ipv6, networks.ipv6_address, ports, stop_grace_period",
+                        "dropped: networks.enable_ipv6, networks.ipv6_address, ports",
                         "warning: a can reach outside the copy through privileged, pid: host, cap_add: SYS_TIME"),
                 copy.notes());
     }

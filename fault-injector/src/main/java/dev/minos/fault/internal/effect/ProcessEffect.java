@@ -2,6 +2,7 @@ package dev.minos.fault.internal.effect;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
+import dev.minos.fault.Durations;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
@@ -12,6 +13,7 @@ import dev.minos.fault.Renewal;
 import dev.minos.fault.Trouble;
 import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.fault.internal.support.Directories;
 import dev.minos.fault.internal.support.DiskSteps;
@@ -30,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Something done to processes, proven by what the kernel says of them. */
 public final class ProcessEffect extends NodeEffect {
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final Duration BUILD_PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration TELLING = Duration.ofMillis(300);
 
     private final ProcessFault.Verb verb;
     private final List<String> hit = new ArrayList<>();
+    private final List<String> forced = new ArrayList<>();
     private boolean hasHit;
     private final Set<String> cameUp = new HashSet<>();
     private final Set<String> hadData = new HashSet<>();
@@ -91,7 +94,7 @@ public final class ProcessEffect extends NodeEffect {
         }
         NodeProcess process = cluster.process(node);
         String build = builds.isUpgraded(node) ? "the second build" : "the first build";
-        if (!Waiting.until(() -> builds.verify(node) || !process.isAlive(), GRACE)) {
+        if (!Waiting.until(() -> builds.verify(node) || !process.isAlive(), BUILD_PATIENCE)) {
             throw new IOException("the processes of " + node + " do not run " + build);
         }
         notes.merge(node, "started as " + build, (before, now) -> before + "; " + now);
@@ -128,7 +131,7 @@ public final class ProcessEffect extends NodeEffect {
                 process.kill();
             }
             case PAUSE -> pause(process, node);
-            case STOP -> notes.put(node, "exited with exit code " + process.stop(GRACE));
+            case STOP -> stop(process, node);
             case WIPE -> wipe(cluster, node);
             case RESTART -> process.restart();
             case ROLL, UPGRADE, DOWNGRADE -> {
@@ -138,11 +141,19 @@ public final class ProcessEffect extends NodeEffect {
                     builds().downgrade(node);
                 }
                 if (process.isAlive()) {
-                    notes.put(node, "exited with exit code " + process.stop(GRACE));
+                    stop(process, node);
                 }
                 Supervisor.startUnlessAlive(cluster, node);
             }
         }
+    }
+
+    private void stop(NodeProcess process, String node) throws IOException {
+        GracefulStop how = process.gracefulStop();
+        if (!process.stopGracefully(how)) {
+            forced.add(node + " did not stop within " + Durations.text(how.within()) + " and needed SIGKILL");
+        }
+        process.exitCode().ifPresent(code -> notes.put(node, "exited with exit code " + code));
     }
 
     private void pause(NodeProcess process, String node) throws IOException {
@@ -325,6 +336,9 @@ public final class ProcessEffect extends NodeEffect {
 
     private Evidence look(Look asExpected) throws IOException {
         SortedMap<String, String> facts = new TreeMap<>(notes);
+        if (!forced.isEmpty()) {
+            facts.put(GracefulStop.FORCED, String.join("; ", forced));
+        }
         boolean proven = true;
         for (String node : hit) {
             boolean good = asExpected.at(node);

@@ -13,6 +13,7 @@ public record ProcessEvent(Kind kind, long nanos, long logBytes, int number, Str
 
     public enum Kind {
         STARTED,
+        /** A graceful stop was requested, with whichever signal. */
         SIGTERM,
         SIGKILL,
         /** The process was asked to exit without a signal, such as by its removal from the cluster. */

@@ -16,12 +16,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Clocks of processes of this machine. */
-public record LocalClock(String library, String file, ClockReader reader) implements FakeClock.Machine {
+public record LocalClock(
+        String library,
+        String file,
+        ClockReader reader,
+        @Nullable SharedMemory memory) implements FakeClock.Machine {
     private static final String LIBRARY = "libfaketimeMT.so.1";
 
     static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
     public static LocalClock at(Path file) throws IOException {
+        return at(file, null);
+    }
+
+    /** libfaketime names its shared memory after pids, which repeat among testbeds, so readers use that of the cluster. */
+    public static LocalClock at(Path file, @Nullable SharedMemory memory) throws IOException {
         Path library = find();
         if (library == null) {
             throw new IOException("libfaketime is missing: apt-get install libfaketime");
@@ -30,7 +39,7 @@ public record LocalClock(String library, String file, ClockReader reader) implem
         if (reader == null) {
             throw new IOException(ClockReader.NONE_WORKS);
         }
-        return new LocalClock(library.toString(), file.toAbsolutePath().toString(), reader);
+        return new LocalClock(library.toString(), file.toAbsolutePath().toString(), reader, memory);
     }
 
     public static @Nullable String obstacle() {
@@ -69,7 +78,7 @@ public record LocalClock(String library, String file, ClockReader reader) implem
     public FakeClock.Reading read(Map<String, String> environment) throws IOException {
         List<String> command = reader.command(environment);
         long before = System.currentTimeMillis();
-        String output = Tools.run(command);
+        String output = Tools.run(memory == null ? command : memory.around(command));
         long after = System.currentTimeMillis();
         List<Long> seen = ClockReader.millis(output);
         if (seen.size() != 1) {
@@ -106,8 +115,9 @@ public record LocalClock(String library, String file, ClockReader reader) implem
     }
 
     /** Removes what libfaketime leaves in shared memory for a process that was killed. */
-    public static void sweep(long pid) throws IOException {
-        Files.deleteIfExists(SHARED_MEMORY.resolve("faketime_shm_" + pid));
-        Files.deleteIfExists(SHARED_MEMORY.resolve("sem.faketime_sem_" + pid));
+    public static void sweep(long pid, @Nullable SharedMemory memory) throws IOException {
+        Path directory = memory == null ? SHARED_MEMORY : memory.directory();
+        Files.deleteIfExists(directory.resolve("faketime_shm_" + pid));
+        Files.deleteIfExists(directory.resolve("sem.faketime_sem_" + pid));
     }
 }

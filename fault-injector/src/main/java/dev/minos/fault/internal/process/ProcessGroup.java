@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -50,6 +51,9 @@ public final class ProcessGroup implements NodeProcess {
          * @param isFresh whether this is the first start, or the first after a wipe
          */
         Map<String, NodeProcess> processes(boolean isFresh, Consumer<Exit> onExit) throws IOException;
+
+        /** The signal is for the main process; the others get SIGTERM. */
+        GracefulStop gracefulStop();
     }
 
     /** The processes of one start. */
@@ -162,17 +166,28 @@ public final class ProcessGroup implements NodeProcess {
 
     @Override
     public synchronized int stop(Duration patience) throws IOException {
+        boolean ignored = stopGracefully(GracefulStop.bySigterm(patience));
+        return exitCode().orElse(GracefulStop.KILLED);
+    }
+
+    @Override
+    public synchronized boolean stopGracefully(GracefulStop how) throws IOException {
         NodeProcess main = running();
         last.isEnding = true;
         last.life.signal(Kind.SIGTERM);
-        int code = main.stop(patience);
+        AtomicBoolean isGraceful = new AtomicBoolean(main.stopGracefully(how));
         ForEach.forEach(last.members, member -> {
-            if (member.isAlive()) {
-                member.stop(patience);
+            if (member.isAlive() && !member.stopGracefully(GracefulStop.bySigterm(how.within()))) {
+                isGraceful.set(false);
             }
         });
         recordEnd();
-        return code;
+        return isGraceful.get();
+    }
+
+    @Override
+    public GracefulStop gracefulStop() {
+        return starter.gracefulStop();
     }
 
     /** The exit of any process by a fatal signal counts as that of the node. */

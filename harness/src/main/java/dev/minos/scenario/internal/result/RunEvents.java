@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.result;
 
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.scenario.RunDirectory;
@@ -39,7 +40,16 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
     }
 
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
-    public record Strike(int id, String fault, Set<String> during) {
+    public record Strike(int id, String fault, Set<String> during, boolean neededSigkill) {
+        public Strike(int id, String fault, Set<String> during) {
+            this(id, fault, during, false);
+        }
+
+        /** The kind of fault that it has tested: a stop that needed SIGKILL was a kill. */
+        public String testedVerb() {
+            return neededSigkill ? Map.of("stop", "kill", "roll", "restart").getOrDefault(verb(), verb()) : verb();
+        }
+
         public String verb() {
             return FaultKind.nameOf(fault);
         }
@@ -57,7 +67,8 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
                         .filter(event -> event.fromNanos() <= nanos
                                 && nanos < Math.max(event.toNanos(), event.fromNanos() + SHORTEST_NANOS))
                         .forEach(event -> during.add(event.kind()));
-                strikes.add(new Strike(fault.id(), fault.fault(), during));
+                strikes.add(new Strike(
+                        fault.id(), fault.fault(), during, fault.evidence().containsKey(GracefulStop.FORCED)));
             }
         }
         Set<String> templates = new TreeSet<>();

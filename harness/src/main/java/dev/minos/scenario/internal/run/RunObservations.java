@@ -93,6 +93,8 @@ record RunObservations(
                                 .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
                                 .toList()))
                 .and(new Observations(List.of(), troubles, untested, false, excused()))
+                .and(new Observations(
+                        List.of(), List.of(), List.of(), false, timeline.forcedStopsApartFrom(unverified)))
                 .and(last);
     }
 

@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.internal.process.GracefulStop;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Services;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ public final class FaultTimeline {
     private final Map<Integer, String> causes = new HashMap<>();
 
     private final List<String> skipped = new ArrayList<>();
+    private final List<String> forcedStops = new ArrayList<>();
     private final List<String> unshown = new ArrayList<>();
     /** By the fault's id. */
     private final Map<Integer, FaultLog.Entry> unhealed = new LinkedHashMap<>();
@@ -80,6 +83,7 @@ public final class FaultTimeline {
         switch (entry.phase()) {
             case INSTALLED -> {
                 spans.put(entry.id(), Span.of(entry));
+                noteForcedStop(entry);
                 if (entry.armed() != null) {
                     causes.put(
                             entry.id(),
@@ -114,6 +118,20 @@ public final class FaultTimeline {
                     unhealed.put(entry.id(), entry);
                 }
             }
+        }
+    }
+
+    /** The node was down, so the span stays. An upgrade takes effect however the old build has ended. */
+    private void noteForcedStop(FaultLog.Entry entry) {
+        String forced = entry.evidence().facts().get(GracefulStop.FORCED);
+        if (forced == null) {
+            return;
+        }
+        String sentence = "'" + entry.fault() + "' was not graceful: " + forced;
+        add(forcedStops, sentence);
+        FaultKind kind = FaultKind.find(entry.fault()).orElse(null);
+        if (kind == FaultKind.STOP || kind == FaultKind.ROLL) {
+            add(skipped, sentence);
         }
     }
 
@@ -180,9 +198,18 @@ public final class FaultTimeline {
         return all;
     }
 
-    /** Faults that found nobody to hit, or met nothing while they were in force, a sentence each. */
+    /** Faults that found nobody to hit, met nothing while they were in force, or were no graceful stop, a sentence each. */
     public synchronized List<String> skipped() {
         return List.copyOf(skipped);
+    }
+
+    /** Sentences on the stops that needed SIGKILL, apart from those that the verdict has already; may be empty. */
+    public synchronized String forcedStopsApartFrom(List<String> reported) {
+        return forcedStops.stream()
+                .distinct()
+                .filter(stop -> !reported.contains(stop))
+                .map(stop -> stop + ".")
+                .collect(Collectors.joining(" "));
     }
 
     /** Whether there were faults, and all the time nothing that they could have hit. */

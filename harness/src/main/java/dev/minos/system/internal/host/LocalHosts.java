@@ -6,6 +6,8 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.internal.process.LocalClock;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.fault.namespace.NamespaceNetwork;
 import dev.minos.system.SocketRoute;
 import java.io.IOException;
@@ -22,13 +24,15 @@ public final class LocalHosts implements NodeHosts {
     private final Path directory;
     private final @Nullable NamespaceNetwork network;
     private final ProcessGuard guard;
+    private final @Nullable SharedMemory memory;
 
     /** @param directory gets a directory a node */
     public LocalHosts(Path directory, @Nullable NamespaceNetwork network) throws IOException {
         // A node runs in its own directory, where a relative path would mean another place.
-        this.directory = directory.toAbsolutePath();
+        this.directory = Files.createDirectories(directory.toAbsolutePath());
         this.network = network;
         this.guard = ProcessGuard.start();
+        this.memory = SharedMemory.open(guard);
     }
 
     @Override
@@ -38,7 +42,7 @@ public final class LocalHosts implements NodeHosts {
 
     @Override
     public NodeProcess process(NodeProcess.Spec spec, Consumer<NodeProcess.Exit> onExit) {
-        return new LocalProcess(spec, guard, onExit);
+        return new LocalProcess(spec, guard, onExit).using(memory);
     }
 
     @Override
@@ -48,7 +52,7 @@ public final class LocalHosts implements NodeHosts {
 
     @Override
     public FakeClock clock(String node) throws IOException {
-        return FakeClock.at(Files.createDirectories(home(node)).resolve("clock"));
+        return FakeClock.on(LocalClock.at(Files.createDirectories(home(node)).resolve("clock"), memory));
     }
 
     @Override

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
+import dev.minos.fault.internal.process.GracefulStop;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,19 @@ final class FaultTimelineTest {
         timeline.loses("n3");
         assertTrue(MajorityHealth.stretches(nodes, timeline.attempts(), 0, 1_000_000_000_000L)
                 .isEmpty());
+    }
+
+    @Test
+    void aStopThatNeededSigkillIsNamedAndUntestedButItsNodeWasDown() {
+        Evidence forced = new Evidence(true, new TreeMap<>(Map.of(GracefulStop.FORCED, "killed")));
+        int id = 0;
+        for (String fault : List.of("stop n3", "upgrade n3")) {
+            timeline.add(new FaultLog.Entry(
+                    2, 1, ++id, FaultLog.Phase.INSTALLED, fault, fault, List.of(), List.of("n3"), forced, null));
+        }
+        assertEquals(List.of("'stop n3' was not graceful: killed"), timeline.skipped());
+        assertEquals("'upgrade n3' was not graceful: killed.", timeline.forcedStopsApartFrom(timeline.skipped()));
+        assertEquals(2, timeline.spans().size());
     }
 
     private void giveUp() {

@@ -6,6 +6,7 @@ import static dev.minos.system.described.internal.driver.Fields.template;
 import static dev.minos.system.described.internal.driver.Fields.templates;
 import static dev.minos.system.described.internal.driver.Fields.words;
 
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Checks;
@@ -15,6 +16,7 @@ import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.described.internal.launch.Surroundings;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +45,7 @@ public final class LaunchReader {
             "again",
             "options",
             "upgrade",
+            "stop",
             ElectionTimeout.KEY);
 
     private static final int MOST_NODES = 15;
@@ -80,7 +83,24 @@ public final class LaunchReader {
                 ProvisionReader.provision(yaml, names),
                 peers,
                 election,
-                upgrade(yaml));
+                upgrade(yaml),
+                yaml.has("stop") ? stop(yaml.map("stop").allowing(List.of("signal", "within"))) : GracefulStop.DEFAULT);
+    }
+
+    private static GracefulStop stop(YamlMap map) {
+        String given = map.has("signal") ? map.text("signal") : GracefulStop.DEFAULT.signal();
+        String signal = given.replaceFirst("^SIG", "");
+        if (!GracefulStop.SIGNALS.contains(signal)) {
+            throw map.mistake(
+                    "signal",
+                    "'" + given + "' is not a stop signal: use one of SIG" + String.join(", SIG", GracefulStop.SIGNALS)
+                            + ".");
+        }
+        Duration within = map.duration("within", GracefulStop.DEFAULT.within());
+        if (within.toMillis() < 1 || within.compareTo(Duration.ofHours(1)) > 0) {
+            throw map.mistake("within", "'within' must be between 1ms and 1h.");
+        }
+        return new GracefulStop(signal, within);
     }
 
     private static Launch.Upgrade upgrade(YamlMap yaml) {

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.launch;
 
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.internal.spi.SystemFileException;
@@ -36,7 +37,8 @@ public record Launch(
         Provision provision,
         Peers peers,
         ElectionTimeout election,
-        Upgrade upgrade) {
+        Upgrade upgrade,
+        GracefulStop stop) {
     public Launch {
         requires = List.copyOf(requires);
         ports = List.copyOf(ports);

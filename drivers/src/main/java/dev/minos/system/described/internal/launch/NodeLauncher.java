@@ -3,6 +3,7 @@ package dev.minos.system.described.internal.launch;
 import dev.minos.fault.Disk;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.process.ProcessGroup;
 import dev.minos.fault.internal.support.Directories;
 import dev.minos.system.NodeOutput;
@@ -118,9 +119,14 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             provision(current);
         }
         Map<String, NodeProcess> processes = new LinkedHashMap<>();
-        processes.put("command", process(command(joins, current), onExit));
+        processes.put("command", process(launch.stop().around(command(joins, current)), onExit));
         launch.processes().forEach((name, words) -> processes.put(name, process(fill(words, current), onExit)));
         return processes;
+    }
+
+    @Override
+    public GracefulStop gracefulStop() {
+        return launch.stop();
     }
 
     private NodeProcess process(List<String> command, Consumer<NodeProcess.Exit> onExit) {
