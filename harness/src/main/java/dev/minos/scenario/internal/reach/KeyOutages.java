@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.reach;
 
-import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.result;
 
-import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.scenario.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;

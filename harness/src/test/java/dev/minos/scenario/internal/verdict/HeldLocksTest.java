@@ -1,19 +1,19 @@
 package dev.minos.scenario.internal.verdict;
 
-import java.util.concurrent.atomic.AtomicLong;
-import dev.minos.scenario.ClientSession.Invocation;
-import dev.minos.scenario.internal.reach.KeyOutages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
