@@ -173,6 +173,12 @@ public final class CheckCommand implements Callable<Integer> {
     private List<String> fields = new ArrayList<>();
 
     @Option(
+            names = "--join",
+            description =
+                    "Check all files as one history, such as one file for each client. Their times give the order.")
+    private boolean join;
+
+    @Option(
             names = "--failed-cas",
             paramLabel = "observe|ignore",
             description = "Treat every failed CAS as an observation (observe) or none (ignore)."
@@ -271,6 +277,9 @@ public final class CheckCommand implements Callable<Integer> {
         try (CheckProgress progress = showsProgress ? CheckProgress.on(out) : CheckProgress.none()) {
             HistoryJudge judge = judge(progress);
             List<Path> files = files();
+            if (join && (bench > 0 || !files.stream().allMatch(Files::isRegularFile))) {
+                throw usage("--join needs regular files, and excludes --bench.");
+            }
             if (bench > 0) {
                 return bench(judge, files, out);
             }
@@ -280,7 +289,11 @@ public final class CheckCommand implements Callable<Integer> {
             CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
             List<String> skipped = skipped(files);
             CheckReport page = report == null ? null : new CheckReport(report, files, skipped);
-            int code = new CheckSession(judge, output, page).run(files);
+            CheckSession session = new CheckSession(judge, output, page);
+            int code = join
+                    ? session.runJoined(
+                            files.stream().map(Path::normalize).distinct().toList())
+                    : session.run(files);
             skipped.forEach((json ? err : out)::println);
             return code;
         }

@@ -115,7 +115,7 @@ public final class EdnHistoryReader {
                 fields.put(field.text().substring(1), entry.getValue());
             }
         }
-        Map<String, @Nullable Object> mapped = mapping.apply(fields);
+        Map<String, @Nullable Object> mapped = mapping.apply(line, fields);
         if (mapped != null) {
             JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
             mapped.forEach(raw::put);

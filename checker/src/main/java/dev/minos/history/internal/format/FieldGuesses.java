@@ -193,14 +193,16 @@ final class FieldGuesses {
 
     private void events() {
         for (String word : contents(field("type"))) {
-            if (!JepsenEvents.isType(Header.plain(word))) {
-                Outcome outcome = outcome(word);
-                String meaning = word.equals(invoke)
-                        ? "invoke"
-                        : outcome != null
-                                ? Header.plain(outcome.name())
-                                : word.matches("(?i)re[tsp].*|end|done|comp.*|fin.*") ? "return" : "info";
-                layout.add(meaning + "=" + field("type") + ":" + word);
+            Outcome outcome = outcome(word);
+            String condition = "=" + field("type") + ":" + word;
+            if (JepsenEvents.isType(Header.plain(word))) {
+                continue;
+            } else if (word.equals(invoke)) {
+                layout.add("invoke" + condition);
+            } else if (outcome != null) {
+                layout.add(Header.plain(word.equalsIgnoreCase("mismatch") ? word : outcome.name()) + condition);
+            } else if (word.matches("(?i)ret(urn.*)?|res(p.*|ult)?|rep(l.*)?|end|done|comp(let.*)?|fin.*")) {
+                layout.add("return" + condition);
             }
         }
         // Without concurrency the events of a key alternate too, but a process is more often a number.
@@ -208,6 +210,15 @@ final class FieldGuesses {
         if (!pair(field("process"))
                 && IntStream.range(1, all.size()).anyMatch(r -> time(cell(r, "time")) < time(cell(r - 1, "time")))) {
             layout.add("order=time");
+        } else if (!pair(field("process"))) {
+            // A client that goes on after a call without a return has two open calls, but their ids still pair.
+            free.stream()
+                    .filter(field ->
+                            pair(field) && 2 * contents(field).size() >= Math.min(all.size(), FieldSample.FIRST))
+                    .findFirst()
+                    .ifPresent(id -> fields.put("process", id));
+            free.remove(field("process"));
+            pair(field("process"));
         }
         if (all.stream().anyMatch(r -> !cell(r, "process").matches("\\d*") && Functions.isKnown(f(r)))) {
             layout.add("process=process");

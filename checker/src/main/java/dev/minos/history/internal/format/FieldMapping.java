@@ -1,9 +1,10 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.EdnText;
 import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions.Keys;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.format.OutcomeRules.Completion;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.rows.Header;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites each event or row of a file into the standard fields, as {@code --field} says. One thread, one file. */
@@ -28,7 +29,9 @@ public final class FieldMapping implements CsvTable.Mapping {
 
     private final List<FieldRule> rules = new ArrayList<>();
     private final Keys keys;
-    private final @Nullable Consumer<Map<String, @Nullable Object>> observer;
+    private final List<RuleMatcher> matchers = new ArrayList<>();
+    private final OutcomeRules outcomes;
+    private final List<String> doubts = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
     /** The fields that lost their content, each with the meaning whose field was null. */
     private final Map<String, String> erased = new TreeMap<>();
@@ -36,26 +39,37 @@ public final class FieldMapping implements CsvTable.Mapping {
     private final Map<List<String>, Header> headers = new HashMap<>();
     private final Map<String, Long> processes = new LinkedHashMap<>();
     private final Map<String, String> openFunctions = new HashMap<>();
-    /** Whether an {@code ok} rule names a field that has no other meaning, so that success is no longer the default. */
-    private boolean needsOk;
-
-    private int notOk;
+    private @Nullable ObjLongConsumer<Map<String, @Nullable Object>> observer;
     private @Nullable Boolean ofRows;
+    private boolean hasInvocations;
+    private long linesBefore;
 
-    /** An observer receives the records in place of the reader. */
-    public FieldMapping(List<String> rules, Keys keys, @Nullable Consumer<Map<String, @Nullable Object>> observer) {
+    public FieldMapping(List<String> rules, Keys keys) {
         for (String rule : rules) {
             this.rules.add(FieldRule.parse(rule));
         }
-        this.keys = keys;
-        this.observer = observer;
-        for (FieldRule ok : this.rules) {
-            needsOk |= ok.meaning().equals("ok")
-                    && Header.columnOf(ok.field()) == null
-                    && this.rules.stream()
-                            .allMatch(rule ->
-                                    !rule.field().equals(ok.field()) || FieldRule.OUTCOMES.contains(rule.meaning()));
+        for (FieldRule rule : this.rules) {
+            if (!rule.renames()) {
+                matchers.add(new RuleMatcher(rule, this.rules));
+            }
         }
+        this.keys = keys;
+        outcomes = new OutcomeRules(this.rules);
+    }
+
+    /** The observer receives the records and their lines in place of the reader. */
+    void divert(ObjLongConsumer<Map<String, @Nullable Object>> to) {
+        observer = to;
+    }
+
+    /** The records that follow are of a joined file, whose lines are counted on from this one. */
+    void continueAfter(long line) {
+        linesBefore = line;
+    }
+
+    /** The notes of {@link #finish} that are reasons to distrust a pass. */
+    List<String> doubts() {
+        return doubts;
     }
 
     /** Whether the records stay as they are, so that a reader may take its fast path. */
@@ -76,12 +90,12 @@ public final class FieldMapping implements CsvTable.Mapping {
     }
 
     @Override
-    public @Nullable Map<String, @Nullable Object> apply(Map<String, @Nullable Object> record) {
-        Map<String, @Nullable Object> mapped = rules.isEmpty() ? record : map(record);
+    public @Nullable Map<String, @Nullable Object> apply(long line, Map<String, @Nullable Object> record) {
+        Map<String, @Nullable Object> mapped = rules.isEmpty() ? record : map(linesBefore + line, record);
         if (observer == null) {
             return mapped;
         }
-        observer.accept(mapped);
+        observer.accept(mapped, line);
         return null;
     }
 
@@ -103,7 +117,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
     }
 
-    private Map<String, @Nullable Object> map(Map<String, @Nullable Object> record) {
+    private Map<String, @Nullable Object> map(long line, Map<String, @Nullable Object> record) {
         Map<String, @Nullable Object> from = new LinkedHashMap<>();
         flatten(
                 "",
@@ -137,29 +151,41 @@ public final class FieldMapping implements CsvTable.Mapping {
         if (header.has(Column.ERROR)) {
             from.putIfAbsent("error", to.get(header.name(Column.ERROR)));
         }
-        List<String> words = new ArrayList<>();
-        for (FieldRule rule : rules) {
-            if (!rule.renames()) {
-                boolean holds = rule.holds(from.get(rule.field()));
-                words.add(holds ? rule.meaning() : "");
-                seen.add(from.containsKey(rule.field()) ? rule.field() : "");
-                if ((holds || rule.isFlag()) && header.ignored().contains(rule.field())) {
-                    to.remove(rule.field());
-                }
-            }
-        }
+        List<RuleMatcher> matched = match(from, to, header);
         String f = isRow ? header.name(Column.F) : "f";
-        words.stream().filter(Functions.KNOWN::contains).findFirst().ifPresent(word -> to.put(f, word));
-        if (isRow) {
-            String function = Functions.standard(FieldRule.text(to.get(f)));
-            if (readsNil(to, function)) {
-                noteErased(header.name(Column.VALUE), eraseValue(to, header));
+        matched.stream()
+                .map(matcher -> matcher.rule.meaning())
+                .filter(Functions.KNOWN::contains)
+                .findFirst()
+                .ifPresent(word -> to.put(f, word));
+        if (!Header.plain(FieldRule.text(to.get(header.name(Column.PROCESS)))).equals("nemesis")) {
+            if (isRow) {
+                markRow(line, to, header, matched);
+            } else {
+                markEvent(line, to, matched);
             }
-            markRow(to, header, outcome(words, function));
-        } else if (!FieldRule.text(to.get("process")).equals("nemesis")) {
-            markEvent(to, words);
         }
         return to;
+    }
+
+    /** Also removes the fields that the rules account for, so that they are not reported as ignored. */
+    private List<RuleMatcher> match(
+            Map<String, @Nullable Object> from, Map<String, @Nullable Object> to, Header header) {
+        List<RuleMatcher> matched = new ArrayList<>();
+        for (RuleMatcher matcher : matchers) {
+            String field = matcher.rule.field();
+            boolean holds = matcher.matches(from.get(field));
+            if (holds) {
+                matched.add(matcher);
+            }
+            if (from.containsKey(field)) {
+                seen.add(field);
+            }
+            if ((holds || matcher.rule.isFlag()) && header.ignored().contains(field)) {
+                to.remove(field);
+            }
+        }
+        return matched;
     }
 
     @Override
@@ -193,49 +219,57 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
     }
 
-    private static String outcome(List<String> words, String f) {
-        return FieldRule.OUTCOMES.stream()
-                .filter(words::contains)
-                .filter(word -> !word.equals("absent") || RowHistory.QUERIES.contains(f))
-                .filter(word -> !word.equals(Operation.MISMATCH) || f.equals(Operation.CAS))
-                .findFirst()
-                .orElse("");
+    private Completion completion(
+            long line, String f, Map<String, @Nullable Object> record, String statedField, List<RuleMatcher> matched) {
+        String stated = FieldRule.text(record.get(statedField));
+        return new Completion(
+                line,
+                f,
+                statedField,
+                Header.plain(stated).equals("null") ? "" : stated,
+                error(record) == null ? null : header(record).name(Column.ERROR),
+                matched);
     }
 
-    private void markRow(Map<String, @Nullable Object> row, Header header, String outcome) {
-        String stated = header.name(Column.OUTCOME);
-        boolean hasError = (needsOk || !outcome.isEmpty())
-                && new Row(0, header(row), new ArrayList<>(row.values())).error() != null;
-        if (needsOk && outcome.isEmpty() && !hasError && row.get(stated) == null) {
-            notOk++;
-            row.put(stated, "info");
+    private @Nullable String error(Map<String, @Nullable Object> record) {
+        List<@Nullable Object> cells = new ArrayList<>(record.values());
+        cells.replaceAll(cell -> cell instanceof EdnText ? FieldRule.text(cell) : cell);
+        return new Row(0, header(record), cells).error();
+    }
+
+    /** An unknown word gets a stand-in, so that the reader goes on until {@link #finish} can list all such words. */
+    private String outcome(Completion completion) {
+        String outcome = outcomes.decide(completion);
+        if (outcome != null) {
+            return outcome;
         }
-        if (outcome.isEmpty() || isOverruled(outcome, row, stated, hasError ? header.name(Column.ERROR) : null)) {
-            return;
+        boolean mayBeInvocation = Boolean.FALSE.equals(ofRows) && !hasInvocations;
+        return observer instanceof FieldSample || mayBeInvocation ? completion.stated() : "info";
+    }
+
+    private void markRow(long line, Map<String, @Nullable Object> row, Header header, List<RuleMatcher> matched) {
+        String f = Functions.standard(FieldRule.text(row.get(header.name(Column.F))));
+        if (readsNil(row, f)) {
+            noteErased(header.name(Column.VALUE), eraseValue(row, header));
         }
-        row.put(stated, outcome.equals("absent") ? "ok" : outcome);
+        Completion completion = completion(line, f, row, header.name(Column.OUTCOME), matched);
+        String outcome = outcome(completion);
+        if (says(matched, outcome) || !outcome.equals(OutcomeRules.own(completion))) {
+            row.put(completion.statedField(), outcome.equals("absent") ? "ok" : outcome);
+        }
         if (outcome.equals("absent")) {
             eraseValue(row, header);
             row.replace(header.has(Column.RESULT) ? header.name(Column.RESULT) : "output", null);
-        } else if (outcome.equals("info")) {
+        } else if (says(matched, "info")) {
             row.replace(header.name(Column.END), null);
         }
     }
 
-    /** A timeout also leaves {@code found} false, so a flag does not override a failure that another field reports. */
-    private boolean isOverruled(
-            String outcome, Map<String, @Nullable Object> record, String stated, @Nullable String error) {
-        String word = Header.plain(FieldRule.text(record.get(stated)));
-        boolean failed = OutcomeWords.of(word) != null && OutcomeWords.of(word) != Outcome.OK;
-        String reporting = error != null ? error : failed ? stated : null;
-        return reporting != null
-                && (outcome.equals("absent") || outcome.equals(Operation.MISMATCH))
-                && rules.stream()
-                        .filter(rule -> rule.meaning().equals(outcome))
-                        .allMatch(rule -> rule.holds(null) && !rule.field().equals(reporting));
+    private static boolean says(List<RuleMatcher> matched, String meaning) {
+        return matched.stream().anyMatch(matcher -> matcher.rule.meaning().equals(meaning));
     }
 
-    private void markEvent(Map<String, @Nullable Object> event, List<String> words) {
+    private void markEvent(long line, Map<String, @Nullable Object> event, List<RuleMatcher> matched) {
         String process = FieldRule.text(event.get("process"));
         if (has("process") && !process.chars().allMatch(Character::isDigit)) {
             processes.putIfAbsent(process, (long) FIRST_NAMED_PROCESS + processes.size());
@@ -250,39 +284,41 @@ public final class FieldMapping implements CsvTable.Mapping {
         openFunctions.put(process, f);
         event.put("f", f);
         boolean readsNil = readsNil(event, f);
+        boolean hasOutput = has("output") && event.containsKey("output");
         Object output = has("output") ? event.remove("output") : null;
         Object stated = has("outcome") ? event.remove("outcome") : null;
         Object expected = has("expected") ? event.remove("expected") : null;
         Object replacement = has("new") ? event.remove("new") : event.get("value");
         boolean invokes =
-                words.contains("invoke") || FieldRule.text(event.get("type")).equalsIgnoreCase("invoke");
+                says(matched, "invoke") || FieldRule.text(event.get("type")).equalsIgnoreCase("invoke");
         if (f.equals(Operation.CAS) && has("expected")) {
             event.put("value", invokes ? Arrays.asList(expected, replacement) : null);
         }
         if (invokes) {
+            hasInvocations = true;
             event.put("type", "invoke");
             return;
         }
         if (readsNil) {
             noteErased("value", event.put("value", null));
-        } else if (output != null
-                && (RowHistory.QUERIES.contains(f) || !output.equals(""))
-                && !f.equals(Operation.WRITE)) {
+        } else if (hasOutput && (RowHistory.QUERIES.contains(f) || !"".equals(output))) {
             event.put("value", output);
         }
-        boolean hasError =
-                Row.isError(FieldRule.text(event.get("error"))) || Row.isError(FieldRule.text(event.get("err")));
-        String outcome = outcome(words, f);
-        if (stated != null) {
-            var known = OutcomeWords.of(Header.plain(FieldRule.text(stated)));
-            event.put("type", known == null ? stated : known.name());
-        } else if (words.contains("return")) {
-            boolean lacksOk = needsOk && outcome.isEmpty();
-            notOk += lacksOk ? 1 : 0;
-            event.put("type", hasError || lacksOk ? "info" : "ok");
+        Map<String, @Nullable Object> ending = new LinkedHashMap<>(event);
+        ending.put("outcome", stated);
+        boolean isInType = FieldRule.text(stated).isEmpty() && !says(matched, "return");
+        String outcome = outcome(completion(line, f, ending, isInType ? "type" : "outcome", matched));
+        if (!isInType && !outcome.equals("ok")) {
+            event.putIfAbsent("error", error(event));
         }
-        switch (isOverruled(outcome, event, "type", hasError ? "error" : null) ? "" : outcome) {
-            case "" -> {}
+        // An event that nothing marks as a completion is left for the reader to refuse.
+        if (!isInType || !FieldRule.text(event.get("type")).isEmpty() || says(matched, outcome)) {
+            complete(event, outcome);
+        }
+    }
+
+    private static void complete(Map<String, @Nullable Object> event, String outcome) {
+        switch (outcome) {
             case "absent" -> {
                 event.put("type", "ok");
                 event.remove("value");
@@ -294,6 +330,14 @@ public final class FieldMapping implements CsvTable.Mapping {
 
     /** Notes what became of the rules. A misspelled flag would be false in every record, and a misspelled key would merge all keys. */
     public void finish(HistoryDraft to) {
+        if (rules.isEmpty()) {
+            return;
+        }
+        for (RuleMatcher matcher : matchers) {
+            if (seen.contains(matcher.rule.field())) {
+                matcher.report(to::note, doubts::add);
+            }
+        }
         boolean hasKeys = has("key")
                 && rules.stream().anyMatch(rule -> rule.meaning().equals("key") && seen.contains(rule.field()));
         for (FieldRule rule : rules) {
@@ -302,15 +346,14 @@ public final class FieldMapping implements CsvTable.Mapping {
                 if (rule.renames() ? rule.meaning().equals("key") && !hasKeys : rule.holds(null)) {
                     throw new BadInput(1, missing);
                 }
-                to.note(missing);
+                doubts.add(missing);
             }
         }
         for (String name : erased.keySet()) {
             to.note('"' + name + "\" is ignored where the field that --field names in its place is null");
         }
-        if (notOk > 0) {
-            to.note("operations to which --field gives no outcome are indeterminate: " + notOk);
-        }
+        outcomes.report(doubts::add);
+        doubts.forEach(to::note);
         if (!processes.isEmpty()) {
             to.note("named processes are numbered from " + FIRST_NAMED_PROCESS + ": "
                     + BadInput.brief(String.join(", ", processes.keySet())));

@@ -1,8 +1,11 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.Outcome;
+import dev.minos.history.internal.rows.Header;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,9 @@ public record FieldRule(
             "process type f key value output expected new start end time outcome error actual mode node order ignore"
                     .split(" ", -1));
     private static final Set<String> UNSET = Set.of("", "false", "0", "null", "nil", "<nil>");
+    private static final Pattern FALSE =
+            Pattern.compile("(?i)|f(alse)?|no?|off|-?0+([.,]0+)?|null|nil|<nil>|none|\\\\N");
+    private static final Pattern TRUE = Pattern.compile("(?i)t(rue)?|y(es)?|on|1([.,]0+)?");
 
     /** Throws {@link IllegalArgumentException} if the text is no rule. */
     public static FieldRule parse(String text) {
@@ -51,6 +57,14 @@ public record FieldRule(
         return guess.isEmpty() ? "" : ". If this guess is right, add " + option(guess);
     }
 
+    /** The outcome that the rule's word, or the name of its flag, stands for; null if none. */
+    public @Nullable Outcome namedOutcome() {
+        if (content == null || holds(null)) {
+            return null;
+        }
+        return OutcomeWords.of(Header.plain(isFlag() ? field.substring(field.lastIndexOf('.') + 1) : content));
+    }
+
     boolean renames() {
         return content == null;
     }
@@ -60,7 +74,21 @@ public record FieldRule(
     }
 
     boolean holds(@Nullable Object found) {
-        return isFlag() ? isSet(found) == "true".equals(content) : text(found).equals(content);
+        return isFlag() ? isTrue(found) == "true".equals(content) : text(found).equals(content);
+    }
+
+    static boolean isTrue(@Nullable Object flag) {
+        return !FALSE.matcher(text(flag)).matches();
+    }
+
+    /** Whether the text is a known spelling of true or false. */
+    static boolean isBoolean(String text) {
+        return !isTrue(text) || TRUE.matcher(text).matches();
+    }
+
+    @Override
+    public String toString() {
+        return meaning + "=" + field + (content == null || content.equals("true") ? "" : ":" + content);
     }
 
     /** Go omits zero values, so a missing field is as good as false, 0 or an empty text. */

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first records of a file as flat text, and later ones of a new shape, such as a rare timeout. One thread. */
-final class FieldSample implements Consumer<Map<String, @Nullable Object>> {
+final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>> {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
     private static final int MOST_READ = 200_000;
@@ -26,7 +26,7 @@ final class FieldSample implements Consumer<Map<String, @Nullable Object>> {
     }
 
     @Override
-    public void accept(Map<String, @Nullable Object> record) {
+    public void accept(Map<String, @Nullable Object> record, long line) {
         if (++read > MOST_READ || records.size() > 5 * FIRST) {
             throw new Complete();
         }

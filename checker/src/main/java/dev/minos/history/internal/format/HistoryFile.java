@@ -20,11 +20,25 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/** Reads a file with the reader of its format and the rules of {@code --field}, and guesses the rules that are missing. */
-public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
+/**
+ * Reads a file with the reader of its format and the rules of {@code --field}, and guesses the rules that are missing.
+ *
+ * @param joined further files of the same history
+ */
+public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined) {
+    /** It changes no record, but has the mapping look at each. */
+    private static final List<String> NEUTRAL_RULE = List.of("type=type");
+
+    private static final int GUESSING_ROUNDS = 3;
+
+    public HistoryFile(Path file, ReadOptions options, List<String> fields) {
+        this(file, options, fields, List.of());
+    }
+
     /**
      * @param source the file with the rules that were applied, including a guessed one
      * @param shadowed the standard fields whose content a rule replaced with null
+     * @param doubts the notes of the history that are reasons to distrust a pass
      * @param hasIgnoredFields whether the file has fields whose meaning the reader may have missed
      * @param firstLineOutOfOrder the first line whose time contradicts the order of the lines; 0 if none does
      */
@@ -32,6 +46,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
             History history,
             HistoryFile source,
             List<String> shadowed,
+            List<String> doubts,
             boolean hasIgnoredFields,
             long firstLineOutOfOrder) {}
 
@@ -47,10 +62,10 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
     }
 
     private Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
-        FieldMapping mapping = new FieldMapping(fields, options.forFile(file).keys(), null);
+        FieldMapping mapping = mapping();
         HistoryDraft draft;
         try {
-            draft = parse(mapping, bytesRead);
+            draft = readAll(mapping, bytesRead);
         } catch (HistoryFormatException refusal) {
             if (!Files.isRegularFile(file)) {
                 throw refusal;
@@ -60,7 +75,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
             if (certain == null || fields.contains(certain)) {
                 String duration = guesses.duration();
                 String advice = duration == null
-                        ? FieldRule.advice(groups(guesses).get(0))
+                        ? advice(guesses, refusal)
                         : ". \"" + duration
                                 + "\" seems to hold durations, but a row needs a start time and an end time";
                 throw new HistoryFormatException(refusal.file(), refusal.line(), refusal.problem() + advice);
@@ -73,7 +88,43 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
             Functions.standardize(draft, file.toString());
         }
         var read = draft.columns;
-        return new Report(History.of(draft), this, mapping.shadowed(), read.hasIgnoredFields, read.firstLineOutOfOrder);
+        return new Report(
+                History.of(draft),
+                this,
+                mapping.shadowed(),
+                mapping.doubts(),
+                read.hasIgnoredFields,
+                read.firstLineOutOfOrder);
+    }
+
+    /** What to append to a refusal: a guess with which the file was read, and the words that only the user can explain. */
+    private String advice(FieldGuesses guesses, HistoryFormatException refusal) throws IOException {
+        List<String> guess = layout(guesses);
+        for (int round = 1; guesses.knows("f"); round++) {
+            HistoryFile trial = with(guess.isEmpty() ? NEUTRAL_RULE : guess);
+            try {
+                trial.readAll(trial.mapping(), bytes -> {});
+                return FieldRule.advice(guess);
+            } catch (HistoryFormatException next) {
+                if (next.problem().equals(refusal.problem()) && guess.isEmpty()) {
+                    break;
+                } else if (next.problem().endsWith(OutcomeRules.MEANINGS)) {
+                    return (next.problem().equals(refusal.problem()) ? "" : ". " + next.problem())
+                            + FieldRule.advice(guess);
+                }
+                List<String> more = Stream.concat(guess.stream(), layout(trial.sample()).stream())
+                        .distinct()
+                        .toList();
+                if (more.equals(guess) || round == GUESSING_ROUNDS) {
+                    return guess.isEmpty()
+                            ? ""
+                            : ". The guess " + String.join(",", guess) + " is not enough: on line " + next.line() + ", "
+                                    + next.problem();
+                }
+                guess = more;
+            }
+        }
+        return "";
     }
 
     /**
@@ -81,15 +132,13 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
      * are. Each other group is one reading of a field that varies with the outcome.
      */
     public List<List<String>> guessFields() throws IOException {
-        return groups(sample());
+        FieldGuesses guesses = sample();
+        Stream<String> others = Stream.concat(guesses.clocks().stream(), new OutcomeGuesses(guesses).marks().stream());
+        return Stream.concat(Stream.of(layout(guesses)), others.map(List::of)).toList();
     }
 
-    private static List<List<String>> groups(FieldGuesses guesses) {
-        OutcomeGuesses outcomes = new OutcomeGuesses(guesses);
-        Stream<String> layout = Stream.concat(guesses.layout().stream(), outcomes.words().stream());
-        Stream<String> others = Stream.concat(guesses.clocks().stream(), outcomes.marks().stream());
-        return Stream.concat(Stream.of(layout.filter(FieldRule::isPrintable).toList()), others.map(List::of))
-                .toList();
+    private static List<String> layout(FieldGuesses guesses) {
+        return guesses.layout().stream().filter(FieldRule::isPrintable).toList();
     }
 
     /** A file in no known format gets the one in which rules for its fields would read it. */
@@ -104,22 +153,49 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
 
     public HistoryFile with(List<String> rules) {
         return new HistoryFile(
-                file, options, Stream.concat(fields.stream(), rules.stream()).toList());
+                file, options, Stream.concat(fields.stream(), rules.stream()).toList(), joined);
     }
 
     private FieldGuesses sample() throws IOException {
         FieldSample sample = new FieldSample();
-        try {
-            if (hasNamedFields(format())) {
-                parse(new FieldMapping(fields, options.forFile(file).keys(), sample), bytes -> {});
+        FieldMapping mapping = mapping();
+        mapping.divert(sample);
+        for (HistoryFile part : parts()) {
+            try {
+                if (hasNamedFields(part.format())) {
+                    part.parse(mapping, bytes -> {});
+                }
+            } catch (HistoryFormatException | FieldSample.Complete stopped) {
+                // The records up to here are sample enough.
             }
-        } catch (HistoryFormatException | FieldSample.Complete stopped) {
-            // The records up to here are sample enough.
         }
         return new FieldGuesses(sample);
     }
 
-    private HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
+    List<HistoryFile> parts() {
+        return Stream.concat(Stream.of(file), joined.stream())
+                .map(part -> new HistoryFile(part, options, fields))
+                .toList();
+    }
+
+    private FieldMapping mapping() {
+        return new FieldMapping(fields, options.forFile(file).keys());
+    }
+
+    private HistoryDraft readAll(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
+        if (!joined.isEmpty()) {
+            return new JoinedFiles(this, mapping).read();
+        }
+        HistoryDraft draft = parse(mapping, bytesRead);
+        try {
+            mapping.finish(draft);
+        } catch (BadInput e) {
+            throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
+        }
+        return draft;
+    }
+
+    HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
         ReadOptions.Keys keys = options.forFile(file).keys();
         try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
             FormatDetection content = new FormatDetection(TextInput.sample(in));
@@ -150,7 +226,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
     public static HistoryDraft read(
             Format format, BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
             throws IOException {
-        return read(format, in, file, reading, blocks, new FieldMapping(List.of(), reading.keys(), null));
+        return read(format, in, file, reading, blocks, new FieldMapping(List.of(), reading.keys()));
     }
 
     private static HistoryDraft read(
@@ -186,7 +262,6 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields) {
                 draft.values.markAsEdn();
                 draft.keys.markAsEdn();
             }
-            mapping.finish(draft);
             return draft;
         } catch (BadInput e) {
             throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));

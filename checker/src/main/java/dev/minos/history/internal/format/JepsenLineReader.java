@@ -54,7 +54,7 @@ public final class JepsenLineReader {
     public JepsenLineReader(InputStream in, ReadOptions reading, Format format, BlockOptions options) {
         this.format = format;
         events = new JepsenEvents(
-                reading, JepsenEvents.KeyField.ALWAYS_THE_KEY, new FieldMapping(List.of(), reading.keys(), null));
+                reading, JepsenEvents.KeyField.ALWAYS_THE_KEY, new FieldMapping(List.of(), reading.keys()));
         lines = new LineSource<>(in, options, () -> new JepsenLineScanner(format));
     }
 

@@ -142,7 +142,7 @@ public final class JsonHistoryReader {
                     fields.put(name, values.value());
                 }
             }
-            Map<String, @Nullable Object> mapped = wraps ? null : mapping.apply(fields);
+            Map<String, @Nullable Object> mapped = wraps ? null : mapping.apply(line, fields);
             if (mapped != null) {
                 add(line, mapped);
             }
@@ -157,12 +157,16 @@ public final class JsonHistoryReader {
             ofRows = isRow(fields);
         }
         if (ofRows) {
-            addRow(line, fields);
+            table.add(row(line, mapping.header(fields), fields));
         } else {
-            JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
-            fields.forEach((name, value) -> raw.put(name, tidied(name, value)));
-            addEvent(raw);
+            addEvent(event(line, fields));
         }
+    }
+
+    static JepsenEvents.Raw event(long line, Map<String, @Nullable Object> fields) {
+        JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
+        fields.forEach((name, value) -> raw.put(name, tidied(name, value)));
+        return raw;
     }
 
     private void addEvent(JepsenEvents.Raw raw) {
@@ -188,8 +192,7 @@ public final class JsonHistoryReader {
         };
     }
 
-    private void addRow(long line, Map<String, @Nullable Object> fields) {
-        Header header = mapping.header(fields);
+    static Row row(long line, Header header, Map<String, @Nullable Object> fields) {
         List<@Nullable Object> cells = new ArrayList<>(fields.values());
         for (Column time : List.of(Column.START, Column.END)) {
             // A printed BigDecimal has an exponent that would pass for a spreadsheet's rounding.
@@ -197,6 +200,6 @@ public final class JsonHistoryReader {
                 cells.set(header.position(time), exact.unscaledValue() + "e" + -exact.scale());
             }
         }
-        table.add(new Row(line, header, cells));
+        return new Row(line, header, cells);
     }
 }

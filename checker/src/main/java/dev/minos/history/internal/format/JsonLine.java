@@ -307,18 +307,22 @@ final class JsonLine {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("expected a JSON object on each line");
             }
+            Object err = null;
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name =
-                        kinds[ERROR] <= NULL && parser.currentName().equals("err") ? "error" : parser.currentName();
+                String name = parser.currentName();
                 boolean seeks = parser.nextToken() == JsonToken.VALUE_TRUE && name.equals(JepsenEvents.SEEK);
                 int field = seeks ? FINAL : name.startsWith(JepsenEvents.FENCE) ? TOKEN : NAMES.indexOf(name);
-                if (field < 0
-                        || (field == ERROR && parser.currentToken() == JsonToken.VALUE_NULL && kinds[ERROR] > NULL)) {
+                if (name.equals("err")) {
+                    err = values.value();
+                } else if (field < 0) {
                     kinds[IGNORED] = NULL;
                     parser.skipChildren();
                 } else {
                     put(field, values.value());
                 }
+            }
+            if (err != null && kinds[ERROR] <= NULL) {
+                put(ERROR, err);
             }
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("expected the end of the line after one JSON object");

@@ -15,6 +15,7 @@ import java.util.Set;
 final class OutcomeGuesses {
     private final FieldGuesses layout;
     private final List<String> marks = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
 
     OutcomeGuesses(FieldGuesses layout) {
         this.layout = layout;
@@ -30,6 +31,7 @@ final class OutcomeGuesses {
                 && layout.reads().stream().anyMatch(r -> layout.isEmptyString(r, result))) {
             marks.add("absent=" + result + ":");
         }
+        marks.addAll(failures);
     }
 
     /** The rules for fields that vary with the outcome. The likeliest rule of a field comes first. */
@@ -37,32 +39,15 @@ final class OutcomeGuesses {
         return marks;
     }
 
-    /** The rules for the unknown words in the field of outcomes. */
-    List<String> words() {
-        List<String> rules = new ArrayList<>();
-        for (String word : layout.contents(layout.field("outcome")).stream()
-                .limit(MOST_WORDS)
-                .toList()) {
-            if (outcome(word) == null) {
-                List<Integer> marked =
-                        layout.where(r -> layout.get(r, "outcome").equals(word));
-                rules.add((marked.stream().anyMatch(layout::returnsData) ? "ok" : meaningOfWord(marked, word)) + "="
-                        + layout.field("outcome") + ":" + word);
-            }
-        }
-        return layout.knows("f") ? rules : List.of();
-    }
-
     /** A field varies with the outcome if all reads that returned data agree in it, and some other operations differ. */
     private void mark(String field) {
         List<Integer> completed = layout.where(layout::completes);
         Set<String> words = layout.contents(completed, field);
         Set<String> usual = layout.contents(layout.where(layout::returnsData), field);
-        boolean isUsuallySet = usual.stream().anyMatch(FieldRule::isSet);
-        if (words.stream().allMatch(word -> word.matches("(?i)true|false|0|1"))
-                || (!isUsuallySet && words.size() > MOST_WORDS)) {
-            List<Integer> set = where(completed, r -> FieldRule.isSet(layout.cell(r, field)));
-            List<Integer> unset = where(completed, r -> !FieldRule.isSet(layout.cell(r, field)));
+        boolean isUsuallySet = usual.stream().anyMatch(FieldRule::isTrue);
+        if (words.stream().allMatch(FieldRule::isBoolean) || (!isUsuallySet && words.size() > MOST_WORDS)) {
+            List<Integer> set = where(completed, r -> FieldRule.isTrue(layout.cell(r, field)));
+            List<Integer> unset = where(completed, r -> !FieldRule.isTrue(layout.cell(r, field)));
             Outcome named = outcome(field.substring(field.lastIndexOf('.') + 1));
             if (named == Outcome.INFO || named == Outcome.FAIL) {
                 marks.addAll(set.isEmpty() ? List.of() : List.of(Header.plain(named.name()) + "=" + field));
@@ -89,6 +74,10 @@ final class OutcomeGuesses {
                     List<Integer> marked = where(unusual, r -> word.equals(layout.cell(r, field)));
                     marks.add(meaningOfWord(marked, word) + "=" + field + ":" + word);
                 }
+                // Other numbers than HTTP's errors are more often ids, sizes or attempts.
+                if (FieldRule.isPrintable(word) && word.matches("\\D+|[45]\\d\\d")) {
+                    failure(field + ":" + word, where(unusual, r -> word.equals(layout.cell(r, field))));
+                }
             }
         }
     }
@@ -102,7 +91,24 @@ final class OutcomeGuesses {
             }
             if (splits || (!marked.isEmpty() && !others.isEmpty() && !has(marked, UPDATES))) {
                 marks.add("info=" + condition);
+                failure(condition, marked);
             }
+        }
+    }
+
+    /** Some of the updates that pass for acknowledged may have been refused, and then no read may see them. */
+    private void failure(String condition, List<Integer> marked) {
+        List<Integer> updates = where(marked, r -> layout.f(r).matches(UPDATES));
+        int all = layout.where(r -> layout.completes(r) && layout.f(r).matches(UPDATES))
+                .size();
+        boolean statesOutcomes =
+                layout.knows("outcome") || layout.contents(layout.field("type")).size() > 2;
+        if (!updates.isEmpty()
+                && updates.size() < all
+                && !statesOutcomes
+                && !marks.contains("fail=" + condition)
+                && layout.contents(updates, layout.field("error")).isEmpty()) {
+            failures.add("fail=" + condition);
         }
     }
 

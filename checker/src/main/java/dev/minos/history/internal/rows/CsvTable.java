@@ -50,7 +50,7 @@ public final class CsvTable {
     /** Rewrites the cells of a row by their names; a result of null skips the row. */
     public interface Mapping {
         @Nullable
-        Map<String, @Nullable Object> apply(Map<String, @Nullable Object> cells);
+        Map<String, @Nullable Object> apply(long line, Map<String, @Nullable Object> cells);
 
         /** Rows with the same names share one header. */
         Header header(Map<String, ?> cells);
@@ -102,9 +102,15 @@ public final class CsvTable {
         String sample = TextInput.sample(in);
         Layout layout = layout(sample);
         if (layout == null && mapping != null) {
-            String first = sample.lines().findFirst().orElse("");
+            int comments = (int) sample.lines()
+                    .takeWhile(line -> line.isBlank() || line.startsWith("#"))
+                    .count();
+            // A header may itself start with #; then the line below it has times.
+            String first = sample.lines().skip(comments).findFirst().orElse("");
+            boolean isData = first.isEmpty()
+                    || Arrays.stream(first.split("[,;\t|]", -1)).anyMatch(cell -> cell.matches("[ \"]*\\d.*"));
             layout = new Layout(
-                    0,
+                    isData ? Math.max(0, comments - 1) : comments,
                     Collections.max(
                             SEPARATORS,
                             Comparator.comparingLong(separator ->
@@ -231,7 +237,7 @@ public final class CsvTable {
                     row.header().names().get(at),
                     at < untrimmed.size() && !untrimmed.get(at).isEmpty() ? untrimmed.get(at) : null);
         }
-        Map<String, @Nullable Object> fields = by.apply(named);
+        Map<String, @Nullable Object> fields = by.apply(row.line(), named);
         if (fields != null) {
             Row mapped = new Row(row.line(), by.header(fields), new ArrayList<>(fields.values()));
             mapped.cells().replaceAll(cell -> cell instanceof String text ? trimmed(text) : cell);

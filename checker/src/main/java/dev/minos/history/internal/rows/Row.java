@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record Row(long line, Header header, List<@Nullable Object> cells) {
     /** What people write in a column of errors when there was none. */
     private static final Pattern NO_ERROR = Pattern.compile(
-            "(?i)-{0,2}|(-?0+|20[014])([.,]0+)?|\\[\\s*]|\\\\N|none|null|nil|<nil>|undefined|n/?a|nan|no(.?error)?|false|ok|success");
+            "(?i)-{0,2}|(-?0+|20[014])([.,]0+)?|\\[\\s*]|\\\\N|none|null|nil|<nil>|undefined|n/?a|nan|no(.?error)?|f(alse)?|n|ok|success");
 
     /** Null if the column is absent or the cell is empty. */
     public @Nullable Object get(Column column) {

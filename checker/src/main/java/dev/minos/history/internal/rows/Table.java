@@ -39,6 +39,17 @@ public final class Table {
         headers.add(row.header());
     }
 
+    /** Adds the rows of another file, whose lines are counted on after {@code linesBefore}. */
+    public void addAll(Table other, long linesBefore) {
+        other.requireColumns();
+        if (!rows.isEmpty() && !other.rows.isEmpty() && unitExponent() != other.unitExponent()) {
+            throw new BadInput(1, "the times have another unit than in the files before; use one for all");
+        }
+        unitExponent = Math.max(unitExponent, other.unitExponent);
+        other.rows.forEach(row -> add(new Row(linesBefore + row.line(), row.header(), row.cells())));
+        notes.addAll(other.notes);
+    }
+
     public List<Row> rows() {
         return rows;
     }
@@ -98,7 +109,7 @@ public final class Table {
         notes.add(note);
     }
 
-    char likelyDecimalMark() {
+    public char likelyDecimalMark() {
         return likelyDecimalMark;
     }
 

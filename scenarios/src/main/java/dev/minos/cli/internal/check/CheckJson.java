@@ -179,6 +179,10 @@ public final class CheckJson {
     }
 
     private static void found(ObjectNode json, JudgedMode mode) {
+        Evidence evidence = mode.evidence();
+        if (evidence != null) {
+            json.put("acknowledgedWrites", evidence.acknowledged()).put("constrainingReads", evidence.constraining());
+        }
         json.put("reason", mode.reason());
         String level = mode.result().subject().level();
         if (level != null) {

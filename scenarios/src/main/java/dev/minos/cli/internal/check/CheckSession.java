@@ -21,24 +21,51 @@ public record CheckSession(
     /** Returns the exit code. */
     public int run(List<Path> files) {
         List<Integer> codes = new ArrayList<>();
+        JoinAdvice advice = files.size() > 1 ? new JoinAdvice() : null;
         try (Lookahead lookahead = new Lookahead(judge, files)) {
             for (Path file : files) {
-                codes.add(check(file, lookahead.next(), codes.size() + 1, files.size()));
+                codes.add(check(file, List.of(), lookahead.next(), advice, codes.size() + 1, files.size()));
                 output.out().flush();
             }
         }
+        String warning = advice == null ? null : advice.warning(judge);
+        if (warning != null) {
+            (output.json() ? output.err() : output.out()).println(warning);
+        } else if (advice != null && advice.mayBeOfOneRun() && !output.json()) {
+            output.out().println("note: each file was checked separately; files of one run need --join");
+        }
+        return finish(codes);
+    }
+
+    /** Checks the files as one history, and returns the exit code. */
+    public int runJoined(List<Path> files) {
+        int code = check(files.get(0), files.subList(1, files.size()), null, null, 1, 1);
+        return finish(new ArrayList<>(List.of(code)));
+    }
+
+    private int finish(List<Integer> codes) {
         if (report != null) {
             codes.add(write(report));
         }
         return JudgedHistory.worst(codes);
     }
 
-    private int check(Path file, @Nullable JudgedHistory known, int number, int files) {
+    private int check(
+            Path file,
+            List<Path> joined,
+            @Nullable JudgedHistory known,
+            @Nullable JoinAdvice advice,
+            int number,
+            int files) {
         CheckProgress progress = judge.progress();
         progress.begin(file, number, files);
         JudgedHistory judged;
         try {
-            judged = known != null ? known : judge.judge(file);
+            if (known != null) {
+                judged = known;
+            } else {
+                judged = joined.isEmpty() ? judge.judge(file) : judge.judge(file, file, joined);
+            }
         } catch (HistoryFormatException e) {
             return unchecked(file, String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
         } catch (IOException e) {
@@ -56,6 +83,9 @@ public record CheckSession(
         }
         progress.end();
         print(judged);
+        if (advice != null) {
+            advice.add(judged);
+        }
         if (report != null) {
             output.out().flush();
             progress.begin(file, number, files);

@@ -76,6 +76,10 @@ public record CheckText(PrintWriter out) {
         }
         mode.figureLines().forEach(line -> printCut(indented(line)));
         AnomalyText.details(mode.check().details()).forEach(line -> printCut(indented(line)));
+        Evidence evidence = mode.evidence();
+        if (evidence != null) {
+            printCut(indented(evidence.sentence()));
+        }
         mode.hints().forEach(hint -> printCut("    hint: " + hint));
         mode.warnings().forEach(warning -> printCut("    warning: " + warning));
         ModeConsistency measures = mode.result().measures();
@@ -137,10 +141,14 @@ public record CheckText(PrintWriter out) {
     }
 
     static String count(long n, String noun) {
+        return digits(n) + " " + noun + (n == 1 ? "" : "s");
+    }
+
+    static String digits(long n) {
         StringBuilder digits = new StringBuilder().append(n);
         for (int at = digits.length() - 3; at > 0; at -= 3) {
             digits.insert(at, ',');
         }
-        return digits + " " + noun + (n == 1 ? "" : "s");
+        return digits.toString();
     }
 }

@@ -8,6 +8,7 @@ import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,13 @@ final class FieldTrials {
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
         HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
         return new ModelJudge(silent, source.file(), format, null).of(history).modes();
+    }
+
+    /** The results of a short check; empty if it has none. */
+    static List<JudgedMode> attempt(HistoryJudge judge, HistoryFile source) {
+        Duration limit =
+                Collections.min(List.of(UnusedInput.LIMIT, judge.options().timeout()));
+        return new FieldTrials().run(source.fields(), () -> check(judge, source, source.format(), limit));
     }
 
     /** Returns the results of the trial of these rules; empty if it has none. */

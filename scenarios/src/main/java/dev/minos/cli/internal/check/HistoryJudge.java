@@ -107,14 +107,19 @@ public record HistoryJudge(
     }
 
     JudgedHistory judge(Path content, Path file) throws IOException {
+        return judge(content, file, List.of());
+    }
+
+    /** @param joined further files of the same history */
+    JudgedHistory judge(Path content, Path file, List<Path> joined) throws IOException {
         Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
         if (!Files.exists(content) && RecordedRun.hasVerdict(directory)) {
             History none = History.builder().build();
             RunVerdict verdict = new RecordedRun(directory).recheck(none);
             return new JudgedHistory(file, Format.JSONL.label(), "", none, 0, List.of(), verdict, true, List.of());
         }
-        boolean isRun = !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
-        HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields);
+        boolean isRun = joined.isEmpty() && !file.equals(HistoryFiles.STANDARD_INPUT) && RecordedRun.isRun(directory);
+        HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields, joined);
         Format format = source.format();
         // A run's workload knows its operations by the names that it gave them.
         HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : HistoryFile.Naming.STANDARD;
@@ -139,7 +144,9 @@ public record HistoryJudge(
             List<String> guess = run == null && isHomeMade(format)
                     ? report.source().guessFields().get(0)
                     : List.of();
-            throw guess.isEmpty() ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
+            boolean helps = !guess.isEmpty()
+                    && !FieldTrials.attempt(this, report.source().with(guess)).isEmpty();
+            throw !helps ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
         List<String> notes = new ArrayList<>(history.notes());
         List<JudgedMode> modes = found.modes();
@@ -147,6 +154,12 @@ public record HistoryJudge(
             UnusedInput unused = new UnusedInput(this, format, report);
             modes = unused.warn(modes);
             notes.addAll(unused.notes());
+            for (String doubt : report.doubts()) {
+                if (modes.stream().anyMatch(each -> !each.violated())) {
+                    modes = modes.stream().map(each -> each.withWarning(doubt)).toList();
+                    notes.remove(doubt);
+                }
+            }
         }
         List<ModeResult> results = modes.stream().map(JudgedMode::result).toList();
         RunVerdict verdict = run == null

@@ -23,15 +23,30 @@ import org.jspecify.annotations.Nullable;
  * @param history the operations that the witnesses refer to; null if the check has no witnesses
  * @param vacuity why nothing was observed; null if something was
  * @param hints what would explain the first violation
+ * @param evidence what a pass by a model rests on; null for any other result
  */
 public record JudgedMode(
         ModeResult result,
         CheckResult check,
         @Nullable History history,
         @Nullable String vacuity,
-        List<String> hints) {
+        List<String> hints,
+        @Nullable Evidence evidence) {
     private static final int KEYS_WARNED_OF = 5;
     private static final int LINE_LENGTH = 90;
+
+    JudgedMode(
+            ModeResult result,
+            CheckResult check,
+            @Nullable History history,
+            @Nullable String vacuity,
+            List<String> hints) {
+        this(result, check, history, vacuity, hints, null);
+    }
+
+    JudgedMode withWarning(String warning) {
+        return new JudgedMode(result, check.withWarning(warning), history, vacuity, hints, evidence);
+    }
 
     /** A guarantee that is checked without a model. */
     static JudgedMode of(String name, String claim, CheckResult check) {

@@ -107,7 +107,7 @@ record ModelJudge(
                 .check(model, history, format, models.initial(), asked.options().timeout());
         CheckResult check = checked(found);
         ModeResult result = result(null, found, check, null, System.nanoTime() - start);
-        JudgedMode only = new JudgedMode(result, check, null, found.vacuous(), found.hints());
+        JudgedMode only = withEvidence(new JudgedMode(result, check, null, found.vacuous(), found.hints()), history);
         List<String> notes = new ArrayList<>(found.notes());
         Recognition bank = models.name() == null && model.equals("bank") ? Recognition.ofBank(history, models) : null;
         if (bank != null) {
@@ -179,7 +179,25 @@ record ModelJudge(
         CheckResult check = checked(found);
         Expectation expected = run == null || named == null || maxStaleness != null ? null : run.expectation(named);
         ModeResult result = Judge.measured(result(named, found, check, expected, verdict.nanos()), null, measures);
-        return new JudgedMode(result, check, invariant ? null : history, vacuous, hints);
+        return withEvidence(new JudgedMode(result, check, invariant ? null : history, vacuous, hints), history);
+    }
+
+    private JudgedMode withEvidence(JudgedMode mode, History history) {
+        CheckResult check = mode.check();
+        if (check.validity() != Validity.VALID) {
+            return mode;
+        }
+        Evidence evidence = Evidence.of(history, asked.models().nilRead());
+        if (!mode.vacuous()) {
+            for (String warning : evidence.warnings()) {
+                check = check.withWarning(warning);
+            }
+            if (evidence.discarded() > 0 && HistoryJudge.isHomeMade(format)) {
+                check = check.withWarning("--nil-read any leaves out " + CheckText.count(evidence.discarded(), "read")
+                        + " of nil, which can hide a lost key");
+            }
+        }
+        return new JudgedMode(mode.result(), check, mode.history(), mode.vacuity(), mode.hints(), evidence);
     }
 
     /** What the check ignored or assumed, if that could change its result. */

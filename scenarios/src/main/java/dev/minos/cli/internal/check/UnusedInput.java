@@ -22,9 +22,9 @@ import java.util.stream.IntStream;
  * ignored fields. It checks the file again with them, and warns if a verdict changes. One thread, one file.
  */
 final class UnusedInput {
-    private static final int MAX_OPERATIONS = 100_000;
+    static final int MAX_OPERATIONS = 100_000;
     private static final int MOST_COMBINED = 6;
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    static final Duration LIMIT = Duration.ofSeconds(5);
 
     private static final List<String> NAMED = List.of("process=process");
 
@@ -35,13 +35,15 @@ final class UnusedInput {
         SHADOWED,
         LAYOUT,
         OUTCOME,
+        /** A word of unknown meaning, taken for a definite failure. It is tried only against a pass. */
+        REFUSAL,
         EMPTY_STRING
     }
 
     /** Something unused, and the rules of {@code --field} that would use it. A field can have several such readings. */
     private record Unused(Kind kind, String field, String what, List<String> rules) {
         boolean hasSubjectOf(Unused other) {
-            return kind == other.kind && field.equals(other.field);
+            return what.equals(other.what) && field.equals(other.field);
         }
     }
 
@@ -93,9 +95,10 @@ final class UnusedInput {
             String what = first.meaning().equals("order") ? "the times in " : "the meaning of ";
             return new Unused(Kind.LAYOUT, first.field(), what + names, rules);
         }
+        Kind kind = first.meaning().equals("fail") && first.namedOutcome() == null ? Kind.REFUSAL : Kind.OUTCOME;
         return "".equals(first.content())
                 ? new Unused(Kind.EMPTY_STRING, first.field(), "that an empty string may mean an absent key", rules)
-                : new Unused(Kind.OUTCOME, first.field(), "how " + names + " varies with the outcome", rules);
+                : new Unused(kind, first.field(), "how " + names + " varies with the outcome", rules);
     }
 
     /** Call it after {@link #warn}: what has a warning gets no note. */
@@ -136,12 +139,18 @@ final class UnusedInput {
         if (unused.isEmpty()) {
             return modes;
         }
+        if (modes.stream().anyMatch(JudgedMode::violated)) {
+            unused.removeIf(each -> each.kind() == Kind.REFUSAL);
+        }
         List<JudgedMode> warned = new ArrayList<>(modes);
         if (history.size() <= MAX_OPERATIONS) {
             warnOfReversals(warned);
         }
         for (Unused each : List.copyOf(unused)) {
-            if ((each.kind() == Kind.PROCESSES || each.kind() == Kind.TIMES) && isReported(each) && isInDoubt(each)) {
+            boolean holdsOutcomes = each.rules().stream().anyMatch(rule -> rule.startsWith("outcome="));
+            if ((each.kind() == Kind.PROCESSES || each.kind() == Kind.TIMES || holdsOutcomes)
+                    && isReported(each)
+                    && isInDoubt(each)) {
                 warned.replaceAll(mode -> warned(mode, describe(each)));
                 unused.remove(each);
             }
@@ -199,11 +208,6 @@ final class UnusedInput {
     }
 
     private static JudgedMode warned(JudgedMode mode, String ignored) {
-        return new JudgedMode(
-                mode.result(),
-                mode.check().withWarning("the check ignores " + ignored),
-                mode.history(),
-                mode.vacuity(),
-                mode.hints());
+        return mode.withWarning("the check ignores " + ignored);
     }
 }

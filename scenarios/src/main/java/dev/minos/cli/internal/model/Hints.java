@@ -91,6 +91,10 @@ public final class Hints {
         if (failed != null) {
             return List.of(failed);
         }
+        if (readsNil() && trials.readsOnlyNil()) {
+            return List.of("no read returned a value; if the file has the results in another field, name it with the"
+                    + " rule output=FIELD");
+        }
         List<String> hints = new ArrayList<>();
         String types = numberTypes();
         InitialHint initial = InitialHint.find(trials, plain);

@@ -12,7 +12,9 @@ import dev.minos.checker.internal.dispatch.RegisterCheck;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.history.Partition;
+import dev.minos.history.Values;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,6 +74,17 @@ final class Trials {
 
     boolean isOver() {
         return deadline - System.nanoTime() <= 0;
+    }
+
+    /** Whether there are successful reads, and all of them returned nil. */
+    boolean readsOnlyNil() {
+        int[] results = IntStream.range(0, history.size())
+                .filter(op -> history.outcome(op) == Outcome.OK && history.f(op).equals(Operation.READ))
+                .map(history::result)
+                .distinct()
+                .limit(2)
+                .toArray();
+        return results.length == 1 && results[0] == Values.NULL;
     }
 
     int keys() {

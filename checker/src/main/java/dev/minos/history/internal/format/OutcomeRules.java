@@ -1,0 +1,141 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.text.BadInput;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decides how an operation ended, in the same way for a row and for an event. One thread, one file. */
+final class OutcomeRules {
+    /** The end of the refusal of unknown words. */
+    static final String MEANINGS = "MEANING is ok, fail (definitely no effect), info (indeterminate), absent (the key"
+            + " was not found) or mismatch (a cas saw another value)";
+
+    /**
+     * What a row or a completion event says about the end of its operation.
+     *
+     * @param stated the content of {@code statedField}; empty if the record states no outcome
+     * @param errorField null if the record reports no error
+     */
+    record Completion(
+            long line,
+            String f,
+            String statedField,
+            String stated,
+            @Nullable String errorField,
+            List<RuleMatcher> matched) {}
+
+    private final List<FieldRule> rules;
+    /** Whether an {@code ok} rule names a field that has no other meaning, so that success is no longer the default. */
+    private boolean needsOk;
+
+    private final WordCounts unknownWords = new WordCounts();
+    private @Nullable Completion firstUnknown;
+    private int notOk;
+    private int deletesOfNothing;
+
+    OutcomeRules(List<FieldRule> rules) {
+        this.rules = rules;
+        for (FieldRule ok : rules) {
+            needsOk |= ok.meaning().equals("ok")
+                    && Header.columnOf(ok.field()) == null
+                    && rules.stream()
+                            .allMatch(rule ->
+                                    !rule.field().equals(ok.field()) || FieldRule.OUTCOMES.contains(rule.meaning()));
+        }
+    }
+
+    /** One of {@link FieldRule#OUTCOMES}: what the record says without any rule. Null if its word is unknown. */
+    static @Nullable String own(Completion completion) {
+        String word = Header.plain(completion.stated());
+        if (completion.stated().isEmpty()) {
+            return completion.errorField() == null ? "ok" : "info";
+        }
+        Outcome known = OutcomeWords.of(word);
+        if (known == null) {
+            return null;
+        }
+        return word.equals(Operation.MISMATCH) ? word : known.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The same with the rules. After a null, {@link #report} refuses the file. */
+    @Nullable
+    String decide(Completion completion) {
+        String own = own(completion);
+        for (String outcome : FieldRule.OUTCOMES) {
+            for (RuleMatcher matcher : completion.matched()) {
+                if (matcher.rule.meaning().equals(outcome) && applies(matcher.rule, completion, own)) {
+                    if (outcome.equals("info")
+                            && own != null
+                            && !own.equals("info")
+                            && completion.errorField() == null) {
+                        matcher.countWeakened();
+                    }
+                    return outcome;
+                }
+            }
+        }
+        if (own == null && isDeleteOfNothing(completion)) {
+            deletesOfNothing++;
+            return "fail";
+        } else if (own == null) {
+            unknownWords.add(completion.stated(), " for " + BadInput.brief(completion.f()));
+            firstUnknown = Objects.requireNonNullElse(firstUnknown, completion);
+        } else if (needsOk && own.equals("ok") && completion.stated().isEmpty()) {
+            notOk++;
+            return "info";
+        }
+        return own;
+    }
+
+    private static boolean isDeleteOfNothing(Completion completion) {
+        return completion.f().equals(Operation.DELETE)
+                && completion.matched().stream()
+                        .anyMatch(matcher -> matcher.rule.meaning().equals("absent")
+                                && completion.stated().equals(matcher.rule.content()));
+    }
+
+    private static boolean applies(FieldRule rule, Completion completion, @Nullable String own) {
+        // A timeout also leaves "found" false, so a false flag does not override a failure that another field reports.
+        String reporting = completion.errorField();
+        if (reporting == null && own != null && !own.equals("ok")) {
+            reporting = completion.statedField();
+        }
+        boolean isOverruled =
+                reporting != null && rule.holds(null) && !rule.field().equals(reporting);
+        return switch (rule.meaning()) {
+            case "absent" -> RowHistory.QUERIES.contains(completion.f()) && !isOverruled;
+            case Operation.MISMATCH -> completion.f().equals(Operation.CAS) && !isOverruled;
+            default -> true;
+        };
+    }
+
+    /** Refuses unknown words, because only the user knows what they mean. */
+    void report(Consumer<String> doubts) {
+        Completion first = firstUnknown;
+        if (first != null) {
+            String field = rules.stream()
+                    .filter(rule -> rule.meaning().equals(first.statedField()) && rule.renames())
+                    .map(FieldRule::field)
+                    .findFirst()
+                    .orElse(BadInput.brief(first.statedField()));
+            throw new BadInput(
+                    first.line(),
+                    '"' + field + "\" has outcomes that Minos does not know: " + unknownWords
+                            + ". Say what each means with --field and rules of the form MEANING=" + field
+                            + ":WORD, where " + MEANINGS);
+        }
+        if (notOk > 0) {
+            doubts.accept("operations to which --field gives no outcome are indeterminate: " + notOk);
+        }
+        if (deletesOfNothing > 0) {
+            doubts.accept("deletes that found no key have no effect, and whether the key was absent is not checked: "
+                    + deletesOfNothing);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.Outcome;
+import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.Row;
+import dev.minos.history.internal.text.BadInput;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Matches one rule with a content against the records of a file, and reports what it met. One thread. */
+final class RuleMatcher {
+    final FieldRule rule;
+    /** What else the rule's field means; null if nothing. */
+    private final @Nullable Column column;
+
+    private final WordCounts unknownWords = new WordCounts();
+    private boolean hasMatched;
+    private boolean wasFalse;
+    private int weakened;
+
+    RuleMatcher(FieldRule rule, List<FieldRule> all) {
+        this.rule = rule;
+        column = Header.columnOf(all.stream()
+                .filter(other -> other.renames() && other.field().equals(rule.field()))
+                .map(FieldRule::meaning)
+                .findFirst()
+                .orElse(rule.field()));
+    }
+
+    boolean matches(@Nullable Object found) {
+        String text = FieldRule.text(found);
+        boolean holds = rule.isFlag() ? rule.holds(isTrue(text)) : rule.holds(text);
+        hasMatched |= holds;
+        if (!hasMatched && !rule.isFlag() && !text.isEmpty()) {
+            unknownWords.add(text);
+        }
+        return holds;
+    }
+
+    /** Errors, times and the results of reads are free text, so as flags they say whether they are present. */
+    private boolean isTrue(String text) {
+        if (column == Column.ERROR) {
+            return Row.isError(text);
+        }
+        if (column == Column.END
+                || (rule.meaning().equals("absent") && (column == Column.VALUE || column == Column.RESULT))) {
+            return FieldRule.isSet(text);
+        }
+        if (!FieldRule.isBoolean(text)) {
+            unknownWords.add(text);
+        }
+        boolean isTrue = FieldRule.isTrue(text);
+        wasFalse |= !isTrue;
+        return isTrue;
+    }
+
+    /** Counts an operation that would have a definite outcome without this rule. */
+    void countWeakened() {
+        weakened++;
+    }
+
+    /** A doubt is a reason to distrust a pass. Refuses a flag whose word for false is unknown. */
+    void report(Consumer<String> notes, Consumer<String> doubts) {
+        String subject = "the rule " + rule;
+        if (rule.isFlag() && !unknownWords.isEmpty()) {
+            String words = unknownWords + "; name the words that it should match, as in " + rule.meaning() + "="
+                    + rule.field() + ":WORD";
+            if (!wasFalse) {
+                throw new BadInput(1, subject + " expects true or false, but found " + words);
+            }
+            doubts.accept(subject + " takes unknown words for true: " + words);
+        } else if (!hasMatched) {
+            String sentence = subject + " matched nothing" + (unknownWords.isEmpty() ? "" : " among " + unknownWords);
+            // In a field of outcomes, the word that a misspelled rule misses is refused.
+            (unknownWords.isEmpty() || column == Column.OUTCOME || column == Column.END ? notes : doubts)
+                    .accept(sentence);
+        }
+        if (weakened > 0 && column != Column.END && rule.namedOutcome() != Outcome.INFO) {
+            doubts.accept(subject + " makes operations indeterminate that report no error: " + weakened
+                    + "; if their outcome is known, this can hide a violation");
+        }
+    }
+}
