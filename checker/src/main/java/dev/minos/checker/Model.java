@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sequential specification of an object: all that is needed to check a custom object. States must be immutable
  * values with {@code equals} and {@code hashCode}; the methods must be pure and may be called from several threads.
+ * For a step with several next states, implement {@link NondeterministicModel}.
  *
  * @param <S> the state of one key
  */
 public interface Model<S> {
-    /** The name for {@code --model}. */
+    /** The name in messages. {@code --model} takes that of a built-in model, or the name of a class. */
     String name();
 
     /** The state before the first operation. */
