@@ -70,6 +70,10 @@ final class ArchitectureTest {
             "checker.internal.dispatch.RegisterCheck",
             // Hints read the steps of a transaction as its model does.
             "checker.internal.model.MultiRegisterModel",
+            // The command and the JUnit recorder treat a user's model differently, and name what a built-in one
+            // ignores.
+            "checker.internal.model.ConfiguredModel",
+            "checker.internal.model.IgnoredResults",
             // The differences between reads of a set.
             "history.internal.column.Members",
             // The check command validates, guesses and prints the rules of --field.

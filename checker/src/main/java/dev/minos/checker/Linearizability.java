@@ -82,7 +82,8 @@ public final class Linearizability {
 
     /**
      * What makes a pass of this history doubtful, for {@link CheckResult#withWarning}: no write has a value, a read of a
-     * set holds an element twice, a process releases another's lock, or a fencing token or a version falls.
+     * set holds an element twice, a process releases another's lock, a fencing token or a version falls, or an update
+     * returned something that a built-in model ignores.
      *
      * @throws IllegalArgumentException if an operation is malformed for the model
      */

@@ -167,7 +167,10 @@ public final class History {
         return columns.expected.get(i);
     }
 
-    /** Number of what an ok completion returned; {@link Values#NULL} when nothing. Writes and cas have none. */
+    /**
+     * Number of what an ok completion returned; {@link Values#NULL} when nothing. In a file of events where every write
+     * repeats its argument, as in Jepsen's, writes return nothing.
+     */
     public int result(int i) {
         return columns.result.get(i);
     }

@@ -77,7 +77,8 @@ public final class HistoryBuilder {
 
     /**
      * The process's operation succeeded and returned {@code result}: for a read the value, null for an absent key. A
-     * cas that returned false is a mismatch.
+     * cas that returned false is a mismatch. If a write, delete or cas returns an object that a history cannot hold, the
+     * name of its class is kept.
      */
     public HistoryBuilder ok(int process, @Nullable Object result) {
         draft.ok(process, result);

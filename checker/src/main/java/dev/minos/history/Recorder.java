@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.format.Functions;
 import dev.minos.history.internal.format.Json;
 import dev.minos.history.internal.write.JsonlEncoder;
 import java.io.ByteArrayOutputStream;
@@ -150,7 +151,8 @@ public final class Recorder implements AutoCloseable {
      * The operation succeeded.
      *
      * @param result what was returned; a read of an absent key returned null, and a cas that returned false is a
-     *     mismatch
+     *     mismatch. Any other result of a write or cas is not recorded, because their completions repeat the argument;
+     *     give a write that returns the previous value another name
      * @param version the version the server returned, -1 without one
      * @param node the node that responded; null for the one that the request was sent to
      */
@@ -164,11 +166,11 @@ public final class Recorder implements AutoCloseable {
                 "ok",
                 version,
                 node,
-                (to, process) -> to.version(version).ok(process, result),
+                (to, operation) -> to.version(version)
+                        .ok(operation.process, Functions.repeatsArgument(operation.f) ? null : result),
                 operation -> {
                     tell(RecordedEvent.Type.OK, operation, result);
-                    boolean repeats = operation.f.equals(Operation.WRITE) || operation.f.equals(Operation.CAS);
-                    Object value = repeats ? operation.argument : result;
+                    Object value = Functions.repeatsArgument(operation.f) ? operation.argument : result;
                     if (value != null || operation.f.equals(Operation.READ)) {
                         encoder.field("value", value);
                     }
@@ -184,7 +186,7 @@ public final class Recorder implements AutoCloseable {
 
     /** The operation definitely failed. */
     public void fail(int handle, @Nullable String error, @Nullable String node) {
-        complete(handle, "fail", -1, node, (to, process) -> to.fail(process, error), operation -> {
+        complete(handle, "fail", -1, node, (to, operation) -> to.fail(operation.process, error), operation -> {
             boolean differed = operation.f.equals(Operation.CAS) && Operation.MISMATCH.equals(error);
             tell(differed ? RecordedEvent.Type.DIFFERED : RecordedEvent.Type.FAILED, operation, null);
             why(operation, error);
@@ -198,7 +200,7 @@ public final class Recorder implements AutoCloseable {
                 "fail",
                 version,
                 node,
-                (to, process) -> to.version(version).refuse(process, actual),
+                (to, operation) -> to.version(version).refuse(operation.process, actual),
                 operation -> {
                     tell(RecordedEvent.Type.REFUSED, operation, actual);
                     why(operation, Operation.MISMATCH);
@@ -208,7 +210,7 @@ public final class Recorder implements AutoCloseable {
 
     /** Indeterminate: it may take effect at any later time, or never. The process must not be used again. */
     public void info(int handle, @Nullable String error, @Nullable String node) {
-        complete(handle, "info", -1, node, (to, process) -> to.info(process, error), operation -> {
+        complete(handle, "info", -1, node, (to, operation) -> to.info(operation.process, error), operation -> {
             tell(RecordedEvent.Type.INFO, operation, null);
             why(operation, error);
         });
@@ -279,7 +281,7 @@ public final class Recorder implements AutoCloseable {
     }
 
     private interface Remembering {
-        void accept(HistoryBuilder to, int process);
+        void accept(HistoryBuilder to, Open operation);
     }
 
     private interface Completing {
@@ -293,7 +295,7 @@ public final class Recorder implements AutoCloseable {
             long now = nanos.getAsLong();
             String answered = node == null ? operation.node : node;
             if (builder != null) {
-                recorded.accept(builder.at(now).on(answered), operation.process);
+                recorded.accept(builder.at(now).on(answered), operation);
             }
             line(events++, now, type, operation);
             completing.record(operation);

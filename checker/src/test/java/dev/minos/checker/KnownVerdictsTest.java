@@ -3,6 +3,7 @@ package dev.minos.checker;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.internal.model.IgnoredResults;
 import dev.minos.history.History;
 import dev.minos.history.RecordedHistories;
 import dev.minos.history.RecordedHistories.Recorded;
@@ -22,6 +23,8 @@ final class KnownVerdictsTest {
         for (Recorded recorded : RecordedHistories.all()) {
             History history = recorded.read();
             Verdict verdict = Linearizability.check(history, PATIENT.withModel(Models.named(recorded.model())));
+            IgnoredResults.warnings(history, Models.named(recorded.model()))
+                    .forEach(warning -> wrong.add(recorded + ": " + warning));
             String expected = recorded.linearizable() ? "linearizable" : "violated";
             if (!verdict.word().equals(expected)) {
                 wrong.add(recorded + " is " + expected + " but we say " + verdict.word()

@@ -94,7 +94,7 @@ class JsonlTest {
             """;
         refused(invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"other\"}", ":3: ", "for key other");
         refused(
-                invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"k\",\"value\":\"b\"}",
+                invoked + "{\"process\":1,\"type\":\"fail\",\"f\":\"write\",\"key\":\"k\",\"value\":\"b\"}",
                 ":3: ",
                 "has the value a");
         refused(

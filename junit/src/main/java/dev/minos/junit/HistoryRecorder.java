@@ -6,6 +6,7 @@ import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
@@ -77,13 +78,13 @@ public final class HistoryRecorder {
         return call(Operation.READ, key, null, operation);
     }
 
-    /** A write; its return value is ignored. */
+    /** A write. The built-in models ignore its return value; a model of yours gets it as the result. */
     public <T extends @Nullable Object> T write(@Nullable Object key, @Nullable Object value, Callable<T> operation)
             throws Exception {
         return call(Operation.WRITE, key, value, operation);
     }
 
-    /** Deletes the key; its return value is ignored. */
+    /** Deletes the key. The built-in models ignore its return value; a model of yours gets it as the result. */
     public <T extends @Nullable Object> T delete(@Nullable Object key, Callable<T> operation) throws Exception {
         return call(Operation.DELETE, key, null, operation);
     }
@@ -121,13 +122,18 @@ public final class HistoryRecorder {
         T result = run(caller, operation);
         try {
             synchronized (this) {
-                now().ok(caller, f.equals(Operation.DELETE) ? null : result);
+                now().ok(caller, ignoresResult(f) ? null : result);
             }
         } catch (IllegalArgumentException noValueOfAHistory) {
             unknown(caller);
             throw noValueOfAHistory;
         }
         return result;
+    }
+
+    private boolean ignoresResult(String f) {
+        return (f.equals(Operation.WRITE) || f.equals(Operation.DELETE))
+                && ConfiguredModel.of(model).isBuiltIn();
     }
 
     private int invoke(String f, @Nullable Object key, @Nullable Object argument) {
@@ -229,7 +235,11 @@ public final class HistoryRecorder {
             Object beginning = Models.beginning(model);
             String value = beginning instanceof String text ? '"' + text + '"' : String.valueOf(beginning);
             String initial = beginning == null ? "" : " --initial '" + value + "'";
-            return "history: " + file.toAbsolutePath() + "  (minos check --model " + model.name() + initial + " FILE)";
+            ConfiguredModel<?> configured = ConfiguredModel.of(model);
+            String name = configured.isBuiltIn()
+                    ? model.name()
+                    : "'" + configured.base().getClass().getName() + "'";
+            return "history: " + file.toAbsolutePath() + "  (minos check --model " + name + initial + " FILE)";
         } catch (IOException e) {
             return "the recorded history could not be saved: " + e;
         }

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Linearizability;
+import dev.minos.checker.Model;
 import dev.minos.checker.Verdict;
 import dev.minos.history.Histories;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
@@ -56,6 +60,35 @@ final class HistoryRecorderTest {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Every operation stores its argument and returns the previous value. */
+    static final class Swap implements Model<String> {
+        @Override
+        public String name() {
+            return "swap";
+        }
+
+        @Override
+        public String initial() {
+            return "null";
+        }
+
+        @Override
+        public @Nullable String step(String value, Operation operation) {
+            boolean fits = operation.outcome() == Outcome.INFO || value.equals(String.valueOf(operation.result()));
+            return fits ? String.valueOf(operation.argument()) : null;
+        }
+    }
+
+    @Test
+    void aModelOfOnesOwnSeesWhatWritesAndDeletesReturned() throws Exception {
+        Map<String, String> map = new ConcurrentHashMap<>();
+        HistoryRecorder history = HistoryRecorder.of(new Swap());
+        history.write("k", "a", () -> map.put("k", "a"));
+        history.write("k", "a", () -> map.put("k", "a"));
+        history.delete("k", () -> map.remove("k"));
+        history.assertLinearizable();
     }
 
     @Test

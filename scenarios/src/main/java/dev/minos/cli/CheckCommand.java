@@ -3,7 +3,6 @@ package dev.minos.cli;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
-import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.txn.Bank;
 import dev.minos.checker.txn.IsolationLevel;
@@ -18,6 +17,7 @@ import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.TransactionChoice;
 import dev.minos.cli.internal.model.InitialOption;
 import dev.minos.cli.internal.model.ModelChoice;
+import dev.minos.cli.internal.model.ModelNames;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.Terminal;
@@ -81,6 +81,7 @@ public final class CheckCommand implements Callable<Integer> {
                             + " weaker total-queue, set-full, set-final, counter-bounds, counter-final, unique-ids"
                             + " or kafka (docs/reference/invariants.md)."
                             + " For transactions: list-append, rw-register or bank."
+                            + " Or your own model's class, on MINOS_CLASSPATH (docs/guides/write-a-model.md)."
                             + " Default: recognized from the operations, otherwise kv.")
     private @Nullable String model;
 
@@ -370,12 +371,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (model == null || TransactionChoice.MODELS.contains(model)) {
             return;
         }
-        try {
-            Models.named(model);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    e.getMessage() + " (for transactions: " + String.join(", ", TransactionChoice.MODELS) + ")", e);
-        }
+        ModelNames.resolve(model, " (for transactions: " + String.join(", ", TransactionChoice.MODELS) + ")");
     }
 
     private static TimeUnit unit(String name) {

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.checker.Model;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +32,47 @@ class CheckModelsTest {
 
     private Path file = Path.of("");
     private String output = "";
+
+    /** Every operation stores its argument and returns the previous value. */
+    static final class Swap implements Model<String> {
+        @Override
+        public String name() {
+            return "swap";
+        }
+
+        @Override
+        public String initial() {
+            return "null";
+        }
+
+        @Override
+        public @Nullable String step(String value, Operation operation) {
+            boolean fits = operation.outcome() == Outcome.INFO || value.equals(String.valueOf(operation.result()));
+            return fits ? String.valueOf(operation.argument()) : null;
+        }
+    }
+
+    @Test
+    void aModelClassSeesWhatUpdatesReturned() throws IOException {
+        history("0 put 7 ok nil", "0 put 7 ok 7", "1 remove nil ok 7");
+        check(0, "--model", Swap.class.getName());
+        assertFalse(output.contains("warning"), output);
+        history("0 put 7 ok nil", "0 remove nil ok 7", "1 remove nil ok 7");
+        check(1, "--model", Swap.class.getName());
+        assertSays("the remove by process 1, which returned 7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.Missing,MINOS_CLASSPATH",
+        "java.lang.String,does not implement",
+        "dev.minos.checker.Model,needs a constructor"
+    })
+    void anUnusableModelClassIsAUsageError(String name, String words) throws IOException {
+        history("0 read nil ok nil");
+        check(64, "--model", name);
+        assertSays(words);
+    }
 
     @Test
     void aQueueThatReordersIsValidAsATotalQueueAndTheStrictModelSaysSo() throws IOException {
@@ -286,7 +331,7 @@ class CheckModelsTest {
             0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 0 | If they found nothing
             0 append "a" ok "a";1 read nil ok "a";1 read nil fail :missing  | 0 | If they found nothing
             0 send [[:send,1,2]] ok [[:send,1,[0,2]]];1 subscribe [1] ok [1];1 poll [[:poll]] info nil | 1 | indeterminate polls
-            0 write nil ok 3;1 read nil ok 3                                | 1 | differs from that of its invocation
+            0 write nil ok 3;1 read nil ok 3                                | 1 | differs from the value of its invocation
             0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] info nil;0 read [nil,nil] ok [2,4]      | 0 | [version value]
             0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] ok [2,[3,4]];0 read [nil,nil] ok [1,3]  | 1 | [version value]
             0 write [nil,3] ok [1,3];1 write [nil,3] ok [2,3];0 read [nil,nil] ok [1,3]        | 0 | ignores versions

@@ -38,6 +38,11 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
         return new ConfiguredModel<>(base, values, nilRead, true);
     }
 
+    /** False for a model of the user's own. */
+    public boolean isBuiltIn() {
+        return base.getClass().getPackageName().equals(ConfiguredModel.class.getPackageName());
+    }
+
     /** True for a read that says nothing of the state because it returned nil. */
     public boolean ignores(Operation operation) {
         return nilRead == NilRead.ANY

@@ -33,7 +33,7 @@ public final class Doubts {
     public static List<String> of(History history, Model<?> model) {
         Model<?> base = ConfiguredModel.of(model).base();
         Model<?> object = base instanceof InvariantModel<?> invariant ? invariant.object() : base;
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(IgnoredResults.warnings(history, model));
         if (writesNoValue(history, object)) {
             warnings.add("no write has a value, so the reads cannot tell the writes apart; check the value field");
         }

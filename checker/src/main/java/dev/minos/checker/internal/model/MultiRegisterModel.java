@@ -150,7 +150,8 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
 
     /** The steps with what they read. An answer that leaves any out, or tells of others, would hide what was done. */
     private static List<Step> answered(List<Step> asked, Operation operation) {
-        if (operation.result() == null && asked.stream().noneMatch(Step::reads)) {
+        if ((operation.result() == null || operation.f().equals(Operation.WRITE))
+                && asked.stream().noneMatch(Step::reads)) {
             return asked;
         }
         List<Step> answered = steps(operation.result(), operation);

@@ -28,8 +28,8 @@ public final class HistoryDraft {
     public final ValueTable errors = new ValueTable();
     private final List<Event> events = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final short read = functions.id(Operation.READ);
-    private final short write = functions.id(Operation.WRITE);
+    public final short read = functions.id(Operation.READ);
+    public final short write = functions.id(Operation.WRITE);
     public final short cas = functions.id(Operation.CAS);
 
     /** Per process the row of its open operation, {@link Processes#IDLE} or {@link #RETIRED}. */
@@ -109,13 +109,39 @@ public final class HistoryDraft {
         if (open >= 0 && columns.f.get(open) == cas && Boolean.FALSE.equals(result)) {
             return refuse(process);
         }
-        int value = open >= 0 && returnsResult(open) ? values.intern(result) : Values.NULL;
+        int value = open >= 0 ? result(open, result) : Values.NULL;
         int row = close(process, Outcome.OK);
-        if (returnsResult(row)) {
-            columns.result.set(row, value);
-        }
+        columns.result.set(row, value);
         details(row, columns.completedNanos);
         return this;
+    }
+
+    /** The number of an operation's result. A cas that repeats its pair of values has none. */
+    public int result(int row, @Nullable Object result) {
+        try {
+            if (result != null && storesArgument(row) && repeats(row, result)) {
+                return columns.f.get(row) == cas ? Values.NULL : columns.argument.get(row);
+            }
+            return values.intern(result);
+        } catch (IllegalArgumentException noValue) {
+            if (result == null
+                    || !(storesArgument(row)
+                            || functions.all().get(columns.f.get(row)).equals(Operation.DELETE))) {
+                throw noValue;
+            }
+            // An update may return a client library's response object, which must not look like an absent value.
+            return values.intern(result.getClass().getName());
+        }
+    }
+
+    /** Whether the value is that of the operation's invocation. */
+    public boolean repeats(int row, Object value) {
+        return columns.f.get(row) != cas
+                ? values.holds(columns.argument.get(row), value)
+                : value instanceof List<?> pair
+                        && pair.size() == 2
+                        && values.holds(columns.expected.get(row), pair.get(0))
+                        && values.holds(columns.argument.get(row), pair.get(1));
     }
 
     public HistoryDraft fail(int process, @Nullable String error) {
@@ -226,10 +252,10 @@ public final class HistoryDraft {
         return row;
     }
 
-    /** Whether an ok completion of this operation says something that its invocation does not. */
-    public boolean returnsResult(int row) {
+    /** Whether the operation is a write or a cas. */
+    public boolean storesArgument(int row) {
         short f = columns.f.get(row);
-        return f == read || (f != write && f != cas);
+        return f == write || f == cas;
     }
 
     /** The row of the process' open operation, negative when it has none. */

@@ -10,6 +10,9 @@ import dev.minos.history.internal.column.HistoryDraft;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What the readers and writers know about the functions of a register. */
 public final class Functions {
@@ -42,23 +45,26 @@ public final class Functions {
         for (int f = 0; f < ids.length; f++) {
             ids[f] = to.functions.id(standard(names.get(f)));
         }
-        WriteResults results = new WriteResults(to);
+        boolean renamed = false;
         for (int row = 0; row < to.size(); row++) {
             short f = to.columns.f.get(row);
             if (ids[f] != f) {
                 to.columns.f.set(row, ids[f]);
+                renamed = true;
                 try {
-                    reread(to, row, names.get(f), results);
+                    reread(to, row, names.get(f));
                 } catch (IllegalArgumentException e) {
                     long line = to.columns.invoked.get(row) + (long) to.columns.invokedLineShift.get(row);
                     throw new HistoryFormatException(file, line, String.valueOf(e.getMessage()));
                 }
             }
         }
-        results.settle();
+        if (renamed) {
+            WriteResults.settle(to);
+        }
     }
 
-    private static void reread(HistoryDraft to, int row, String name, WriteResults results) {
+    private static void reread(HistoryDraft to, int row, String name) {
         Columns columns = to.columns;
         String f = standard(name);
         Object argument = to.values.get(columns.argument.get(row));
@@ -73,21 +79,23 @@ public final class Functions {
                 throw new IllegalArgumentException("a get has a value and no key; if that is its key, name it \"key\"");
             }
         }
-        Object result = repeatsArgument(f) ? to.values.get(columns.result.get(row)) : null;
         if (f.equals(Operation.CAS)) {
             if (!(argument instanceof List<?> pair) || pair.size() != 2) {
                 throw new IllegalArgumentException("expected the value of a cas to be [expected, new]");
             }
             columns.expected.set(row, to.values.intern(pair.get(0)));
             columns.argument.set(row, to.values.intern(pair.get(1)));
-            if (Boolean.FALSE.equals(result)) {
-                columns.outcome.set(row, (short) Outcome.FAIL.ordinal());
-                columns.error.set(row, HistoryDraft.MISMATCH);
-            }
+            answerCas(to, row, to.values.get(columns.result.get(row)));
         }
-        if (result != null) {
-            columns.result.set(row, Values.NULL);
-            results.add(row, result, columns.ended.get(row) + (long) columns.endedLineShift.get(row));
+    }
+
+    /** Sets the result of a completed cas; false makes it a mismatch. */
+    static void answerCas(HistoryDraft to, int row, @Nullable Object result) {
+        boolean refused = Boolean.FALSE.equals(result);
+        to.columns.result.set(row, refused ? Values.NULL : to.result(row, result));
+        if (refused) {
+            to.columns.outcome.set(row, (short) Outcome.FAIL.ordinal());
+            to.columns.error.set(row, HistoryDraft.MISMATCH);
         }
     }
 
@@ -98,7 +106,20 @@ public final class Functions {
         return known && (type.equals("invoke") || type.equals("ok"));
     }
 
-    /** Whether a completion only repeats what its invocation said. */
+    /** The operations whose completion is written with the result. The others repeat the argument, as in Jepsen. */
+    public static IntPredicate writtenWithResult(History history) {
+        boolean writesReturn = IntStream.range(0, history.size())
+                .anyMatch(
+                        op -> history.result(op) != Values.NULL && history.f(op).equals(Operation.WRITE));
+        return op -> history.outcome(op) == Outcome.OK
+                && switch (history.f(op)) {
+                    case Operation.WRITE -> writesReturn;
+                    case Operation.CAS -> history.result(op) != Values.NULL;
+                    default -> true;
+                };
+    }
+
+    /** Whether a completion without a result repeats what its invocation said. */
     public static boolean repeatsArgument(String f) {
         return f.equals(Operation.WRITE) || f.equals(Operation.CAS);
     }

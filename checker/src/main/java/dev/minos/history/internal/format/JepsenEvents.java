@@ -46,7 +46,6 @@ final class JepsenEvents {
     private final HistoryDraft to = new HistoryDraft();
     private final ReadOptions.Keys keys;
     private final @Nullable TimeUnit timeUnit;
-    private final WriteResults writeResults = new WriteResults(to);
     private final @Nullable KeyFields keyFields;
     /** The operations whose invocation was {@code [key value]}. */
     private final BitSet keyInValue = new BitSet();
@@ -159,7 +158,7 @@ final class JepsenEvents {
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
-        writeResults.settle();
+        WriteResults.settle(to);
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -307,7 +306,6 @@ final class JepsenEvents {
                 .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
-            writeResults.add(open, value, raw.line);
         } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
             to.unknown(process, error);
         } else if (type.equals("info")) {

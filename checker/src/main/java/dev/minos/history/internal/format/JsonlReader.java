@@ -30,7 +30,7 @@ public final class JsonlReader {
     private final HistoryDraft to = new HistoryDraft();
     private final Columns columns = to.columns;
     private final Names types = new Names();
-    private final short read = to.functions.id(Operation.READ);
+    private final short read = to.read;
     private final short invoke = types.id("invoke");
     private final short ok = types.id("ok");
     private final short fail = types.id("fail");
@@ -68,6 +68,7 @@ public final class JsonlReader {
                 throw malformed(e);
             }
         }
+        WriteResults.settle(to);
         Indexes.repair(to);
         if (keys == ReadOptions.Keys.INDEPENDENT) {
             to.note("--independent has no effect on this format, whose operations have a key field");
@@ -162,12 +163,14 @@ public final class JsonlReader {
                     + to.functions.all().get(columns.f.get(open)) + "\"");
         }
         if (open >= 0) {
-            refuseOther(open, process);
+            refuseOther(open, process, type);
         }
         int row = to.close(process, type == ok ? Outcome.OK : type == fail ? Outcome.FAIL : Outcome.INFO);
         columns.completedNanos.set(row, time());
-        if (type == ok && to.returnsResult(row)) {
-            columns.result.set(row, value(JsonLine.VALUE));
+        if (type == ok && f != to.cas) {
+            columns.result.set(row, f == to.write && repeats(row) ? columns.argument.get(row) : value(JsonLine.VALUE));
+        } else if (type == ok && line.kind(JsonLine.VALUE) != JsonLine.PAIR) {
+            Functions.answerCas(to, row, line.object(JsonLine.VALUE));
         }
         if (line.kind(JsonLine.VERSION) == JsonLine.LONG) {
             columns.version.set(row, line.number(JsonLine.VERSION));
@@ -185,29 +188,30 @@ public final class JsonlReader {
         optional(row);
     }
 
-    /** A completion repeats the key of its invocation, and what was to be written, or leaves them out. */
-    private void refuseOther(int row, int process) {
+    /** A completion repeats or omits the key and the value of its invocation; an ok may have a result instead. */
+    private void refuseOther(int row, int process, short type) {
         if (said(JsonLine.KEY) && !hasKey(row)) {
             throw new IllegalArgumentException("a completion for key " + line.object(JsonLine.KEY) + " by process "
                     + process + ", whose open operation is on "
                     + (columns.key.get(row) == History.NONE ? "no key" : "key " + to.keys.get(columns.key.get(row))));
         }
-        if (!said(JsonLine.VALUE) || to.returnsResult(row)) {
-            return;
-        }
         boolean cas = columns.f.get(row) == to.cas;
-        boolean same = cas
-                ? line.kind(JsonLine.VALUE) == JsonLine.PAIR
-                        && value(JsonLine.FIRST) == columns.expected.get(row)
-                        && value(JsonLine.SECOND) == columns.argument.get(row)
-                : isString(JsonLine.VALUE, to.values, columns.argument.get(row))
-                        || value(JsonLine.VALUE) == columns.argument.get(row);
-        if (!same) {
+        boolean isResult = type == ok && !(cas && line.kind(JsonLine.VALUE) == JsonLine.PAIR);
+        if (!isResult && said(JsonLine.VALUE) && to.storesArgument(row) && !repeats(row)) {
             Object argument = to.values.get(columns.argument.get(row));
             Object invoked = cas ? Arrays.asList(to.values.get(columns.expected.get(row)), argument) : argument;
             throw new IllegalArgumentException("a completion with the value " + line.object(JsonLine.VALUE)
                     + " by process " + process + ", whose open operation has the value " + invoked);
         }
+    }
+
+    private boolean repeats(int row) {
+        return columns.f.get(row) == to.cas
+                ? line.kind(JsonLine.VALUE) == JsonLine.PAIR
+                        && value(JsonLine.FIRST) == columns.expected.get(row)
+                        && value(JsonLine.SECOND) == columns.argument.get(row)
+                : isString(JsonLine.VALUE, to.values, columns.argument.get(row))
+                        || value(JsonLine.VALUE) == columns.argument.get(row);
     }
 
     private boolean hasKey(int row) {

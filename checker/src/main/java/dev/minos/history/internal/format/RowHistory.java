@@ -50,6 +50,7 @@ public final class RowHistory {
     private final ProcessNumbers processes;
     private final boolean rowPerLine;
     private final boolean keyed;
+    private final boolean hasOutputs;
     /** Whether no update has an output but the empty text, which a Go struct has where there is no result. */
     private final boolean updatesReturnNothing;
     /** Whether it is a CSV table of appended texts, and whether one of them starts with a bracket. */
@@ -75,6 +76,7 @@ public final class RowHistory {
         rowPerLine = IntStream.range(1, rows.size())
                 .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
         keyed = keys != ReadOptions.Keys.SINGLE && rows.stream().anyMatch(row -> cell(row, Column.KEY) != null);
+        hasOutputs = rows.stream().anyMatch(row -> row.header().has(Column.RESULT));
         laneOfRow = new int[rows.size()];
         updatesReturnNothing =
                 rows.stream().allMatch(row -> row.text(Column.RESULT) == null || QUERIES.contains(f(row)));
@@ -199,8 +201,9 @@ public final class RowHistory {
                 String f = f(row);
                 Object result = updatesReturnNothing && !QUERIES.contains(f) ? null : cell(row, Column.RESULT);
                 IndependentValue pair = outputsRepeatKeys ? withItsKey(row, result) : null;
-                // The value of a cas is its argument, and false as its result would mean that it was refused.
-                result = result != null || f.equals(Operation.CAS) ? result : value(row, f);
+                if (result == null && mayReturnValue(f)) {
+                    result = value(row, f);
+                }
                 result = pair == null ? result : pair.value();
                 to.columns.hasIgnoredFields |= result instanceof Map || ("".equals(result) && QUERIES.contains(f));
                 to.ok(lane, result);
@@ -216,6 +219,12 @@ public final class RowHistory {
             case INFO -> to.unknown(lane, error);
         }
         freeLanes.push(lane);
+    }
+
+    /** Whether the value of a row without an output stands for its result. A putIfAbsent may really return nothing. */
+    private boolean mayReturnValue(String f) {
+        return !Functions.repeatsArgument(f)
+                && (!hasOutputs || (Functions.KNOWN.contains(f) && !f.equals(Operation.DELETE)));
     }
 
     private static String f(Row row) {

@@ -2,12 +2,12 @@ package dev.minos.history.internal.write;
 
 import dev.minos.history.Event;
 import dev.minos.history.History;
-import dev.minos.history.Outcome;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.format.Functions;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EdnWriter implements EventOrder.Visitor {
     private final History history;
+    private final IntPredicate hasResult;
     private final Writer out;
     private final StringBuilder line = new StringBuilder();
 
     private EdnWriter(History history, Writer out) {
         this.history = history;
+        hasResult = Functions.writtenWithResult(history);
         this.out = out;
     }
 
@@ -42,7 +44,7 @@ public final class EdnWriter implements EventOrder.Visitor {
         int index = history.ended(i) + history.index(i) - history.invoked(i);
         String type = history.outcome(i).label();
         begin(index, history.completedNanos(i), type, Integer.toString(history.process(i)), history.f(i));
-        boolean result = history.outcome(i) == Outcome.OK && !Functions.repeatsArgument(history.f(i));
+        boolean result = hasResult.test(i);
         value(i, result ? history.values().get(history.result(i)) : argument(i));
         String error = history.error(i);
         if (error != null) {

@@ -3,19 +3,21 @@ package dev.minos.history.internal.write;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
-import dev.minos.history.Outcome;
 import dev.minos.history.internal.format.Functions;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a history as {@code history.jsonl}. */
 public final class JsonlWriter implements EventOrder.Visitor {
     private final History history;
+    private final IntPredicate hasResult;
     private final JsonlEncoder encoder;
 
     private JsonlWriter(History history, OutputStream out) throws IOException {
         this.history = history;
+        hasResult = Functions.writtenWithResult(history);
         encoder = new JsonlEncoder(out);
     }
 
@@ -44,7 +46,7 @@ public final class JsonlWriter implements EventOrder.Visitor {
         encoder.begin(history.ended(i) + history.index(i) - history.invoked(i), history.completedNanos(i));
         encoder.process(history.process(i), type, history.f(i));
         key(i);
-        if (history.outcome(i) == Outcome.OK && !Functions.repeatsArgument(history.f(i))) {
+        if (hasResult.test(i)) {
             Object result = history.values().get(history.result(i));
             if (result != null || history.f(i).equals(Operation.READ)) {
                 encoder.field("value", result);

@@ -96,6 +96,8 @@ class JsonlProperties {
     /** A random history with every kind of operation, outcome and value. */
     private static History random(SplittableRandom random) {
         HistoryBuilder builder = History.builder();
+        // A file in which every write returns its argument has no results of writes.
+        builder.invoke(1_000, "write", "k", 1L).ok(1_000);
         @Nullable
         Object[] values = {null, 1L, "a", "käse \"x\"\n", true, 2.5, List.of(1L, "b", List.of()), Map.of("k", 1L)};
         boolean[] busy = new boolean[4];

@@ -32,7 +32,7 @@ public final class OperationText {
         boolean hasResult = op.result() != null && !op.result().equals(op.argument());
         return switch (op.f()) {
             case Operation.READ -> op.outcome() == Outcome.OK ? request + " → " + result : request;
-            case Operation.WRITE -> "write " + argument;
+            case Operation.WRITE -> "write " + argument + (hasResult ? " → " + result : "");
             case Operation.CAS -> "cas " + Formats.value(op.expected(), limit) + " to " + argument;
             case "txn" -> repeatsSteps(op) ? "txn " + result : hasResult ? request + " → " + result : request;
             default -> hasResult ? request + " → " + result : request;

@@ -9,6 +9,7 @@ import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.IgnoredResults;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.internal.check.HistoryJudge.Depth;
@@ -214,6 +215,9 @@ record ModelJudge(
         }
         if (validity != Validity.UNKNOWN && asked.maxStaleness() != null) {
             warnings.addAll(TimeScale.warnings(history));
+        }
+        if (validity == Validity.INVALID && asked.depth() != Depth.TRIAL) {
+            warnings.addAll(IgnoredResults.warnings(history, fitting.model()));
         }
         return warnings;
     }

@@ -7,6 +7,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -61,6 +62,9 @@ public final class Hints {
     /** Sentences for the first counterexample of {@code verdict}, which was found with the model {@code chosen}. */
     public static List<String> of(
             History history, ModelChoice.Chosen chosen, CheckOptions options, Verdict.Violated verdict) {
+        if (!ConfiguredModel.of(chosen.model()).isBuiltIn()) {
+            return List.of(); // The trials renumber processes and assume the built-in functions.
+        }
         if (Models.invariant(chosen.model()) && history.size() > MAX_INVARIANT_OPERATIONS) {
             return List.of();
         }

@@ -39,8 +39,9 @@ public record ModelChoice(@Nullable String name, @Nullable InitialOption initial
         boolean hasSteps = Recognition.readsSteps(history);
         Recognition recognized =
                 given != null ? null : hasSteps ? new Recognition("multi-register", "") : Recognition.of(history);
-        Model<?> named =
-                given != null ? Models.named(given) : recognized != null ? Models.named(recognized.model()) : Models.KV;
+        Model<?> named = given != null
+                ? ModelNames.resolve(given)
+                : recognized != null ? Models.named(recognized.model()) : Models.KV;
         if (hasSteps && Models.register(named)) {
             throw new IllegalArgumentException(
                     "the reads and writes are of several registers; use --model multi-register");

@@ -4,6 +4,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.checker.txn.TransactionModel;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.PackedSteps;
@@ -117,7 +118,11 @@ public final class Steps {
 
     /** Whether the completion repeats the steps, so that they tell what was read. */
     static boolean hasResult(History history, int row) {
-        return history.outcome(row) == Outcome.OK && history.result(row) != Values.NULL;
+        return history.outcome(row) == Outcome.OK
+                && history.result(row) != Values.NULL
+                // A transaction named write may return a mere acknowledgement.
+                && (!history.f(row).equals(Operation.WRITE)
+                        || history.values().get(history.result(row)) instanceof List);
     }
 
     /** Blames the event that {@link #of} takes the steps from. */

@@ -1,0 +1,76 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.internal.text.Phrases;
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the results of updates that a built-in model does not use. Their meaning cannot be guessed: 0 may be a previous
+ * value, a refusal or the code for success.
+ */
+public final class IgnoredResults {
+    private static final Set<String> UPDATES = Set.of(
+            Operation.WRITE, Operation.DELETE, Operation.CAS, "add", "inc", "dec", "enqueue", "acquire", "release");
+    private static final Set<String> ACKNOWLEDGEMENTS = Set.of("", "ok", ":ok");
+
+    private IgnoredResults() {}
+
+    /** One warning for each function that has such a result. */
+    public static List<String> warnings(History history, Model<?> model) {
+        ConfiguredModel<?> configured = ConfiguredModel.of(model);
+        boolean[] sought = new boolean[history.functions().size()];
+        for (int f = 0; f < sought.length; f++) {
+            sought[f] = configured.isBuiltIn()
+                    && UPDATES.contains(history.functions().get(f));
+        }
+        List<String> warnings = new ArrayList<>();
+        for (int op = 0; op < history.size(); op++) {
+            if (sought[history.function(op)]
+                    && hasResult(history, op)
+                    && isIgnored(history.operation(op), configured.base())) {
+                sought[history.function(op)] = false;
+                warnings.add(warning(history.operation(op), model));
+            }
+        }
+        return warnings;
+    }
+
+    /** Jepsen's completions repeat the argument, which for a cas is a pair and has been dropped. */
+    private static boolean hasResult(History history, int op) {
+        return history.result(op) != Values.NULL
+                && (history.result(op) != history.argument(op) || history.expected(op) != History.NONE);
+    }
+
+    private static boolean isIgnored(Operation update, Model<?> model) {
+        Object result = update.result();
+        if (result instanceof Boolean done) {
+            return switch (update.f()) {
+                case Operation.DELETE -> true; // It may say whether the key existed.
+                case "enqueue", "acquire", "release" -> false;
+                default -> !done && !(model instanceof SetModel);
+            };
+        }
+        // Doubts examines fencing tokens.
+        boolean isToken = model instanceof MutexModel && (result instanceof Long || result instanceof Map);
+        return !isToken
+                && !CounterModel.namesRequest(update)
+                && !ACKNOWLEDGEMENTS.contains(String.valueOf(result).toLowerCase(Locale.ROOT));
+    }
+
+    private static String warning(Operation update, Model<?> model) {
+        return "the model " + model.name() + " ignores the result of each " + update.f() + " and takes it as done, but "
+                + Phrases.operation(update) + " (index " + update.index() + ") returned "
+                + Phrases.shortened(Phrases.value(update.result()))
+                + ", which differs from the value of its invocation; "
+                + (update.f().equals(Operation.CAS)
+                        ? "record a cas that changed nothing with the result false"
+                        : "to check such results, use --model CLASS (docs/guides/write-a-model.md)");
+    }
+}

@@ -1,0 +1,45 @@
+package dev.minos.cli.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.Models;
+import java.lang.reflect.Constructor;
+import java.util.Objects;
+
+/** Resolves {@code --model}: the name of a built-in model, or of a class on the class path. */
+public final class ModelNames {
+    private ModelNames() {}
+
+    /** @throws IllegalArgumentException if there is no such model, or its class is unusable */
+    public static Model<?> resolve(String name) {
+        return resolve(name, "");
+    }
+
+    /** The same, with a text that follows the list of the built-in models in an error. */
+    public static Model<?> resolve(String name, String otherModels) {
+        try {
+            return Models.named(name);
+        } catch (IllegalArgumentException unknown) {
+            return load(name, unknown.getMessage() + otherModels);
+        }
+    }
+
+    private static Model<?> load(String name, String unknown) {
+        try {
+            Class<?> type = Class.forName(name, false, ModelNames.class.getClassLoader());
+            if (!Model.class.isAssignableFrom(type)) {
+                throw new IllegalArgumentException(
+                        "the class " + name + " does not implement " + Model.class.getName());
+            }
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.trySetAccessible();
+            return (Model<?>) constructor.newInstance();
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException(unknown + "; a model class must be on MINOS_CLASSPATH", e);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException("the model " + name + " needs a constructor without parameters", e);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw new IllegalArgumentException(
+                    "the model " + name + " could not be created: " + Objects.requireNonNullElse(e.getCause(), e), e);
+        }
+    }
+}
