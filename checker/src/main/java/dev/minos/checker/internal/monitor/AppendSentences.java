@@ -141,10 +141,15 @@ final class AppendSentences {
         return null;
     }
 
+    /** Whether the read starts with a later write, and so is right not to show {@code op}. */
+    private boolean isReplaced(int op, int read) {
+        return of(read).stream().anyMatch(part -> splitter.isWrite(part) && subject.precedes(op, part));
+    }
+
     private Monitor.@Nullable Violation lacking(int read) {
         for (int op = 0; op < subject.size(); op++) {
             // Another operation may spell the same text; then the reader would not see that the read lacks it.
-            if (!splitter.isAppend(op) || returned(read).contains(splitter.argument(op))) {
+            if (!splitter.isAppend(op) || returned(read).contains(splitter.argument(op)) || isReplaced(op, read)) {
                 continue;
             }
             if (subject.precedes(op, read)) {
@@ -176,7 +181,7 @@ final class AppendSentences {
 
     private Monitor.@Nullable Violation overwritten(int read) {
         for (int op = 0; op < subject.size(); op++) {
-            if (!splitter.isWrite(op) || returned(read).startsWith(splitter.argument(op))) {
+            if (!splitter.isWrite(op) || returned(read).startsWith(splitter.argument(op)) || isReplaced(op, read)) {
                 continue;
             }
             if (subject.precedes(op, read)) {

@@ -70,6 +70,24 @@ final class Projections {
                 }
             }
         }
+        if (seeds.length < subject.size()) {
+            dropNeedlessReads();
+        }
+    }
+
+    /** A read may have stayed only because its projection brings along a write that the violation needs. */
+    private void dropNeedlessReads() {
+        for (int op = subject.size() - 1; op >= 0; op = Math.min(op, subject.size()) - 1) {
+            int read = op;
+            if (subject.reads(read)) {
+                adopt(
+                        best,
+                        IntStream.range(0, subject.size())
+                                .filter(other -> other != read)
+                                .toArray(),
+                        budget);
+            }
+        }
     }
 
     private boolean adopt(Monitor whole, int[] seeds, SearchBudget some) {

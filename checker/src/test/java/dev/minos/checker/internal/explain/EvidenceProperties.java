@@ -118,6 +118,32 @@ final class EvidenceProperties {
         check("multi-register", new NearMisses("multi-register", random, 2, 50), 8, random);
     }
 
+    /** Two writes, an append and two reads in random overlaps; the other generator seldom has two writes that are read. */
+    @Property(tries = 300, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    void theBlamedReadIsNeededAfterTwoWrites(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<String> texts = List.of("a", "b", "ac", "bc");
+        HistoryBuilder clients = History.builder().invoke(0, "write", null, "a").ok(0);
+        clients.invoke(1, "write", null, "b").invoke(2, "append", null, "c");
+        List<Integer> open = new ArrayList<>(List.of(1, 2));
+        for (int reader = 3; reader < 5 || !open.isEmpty(); ) {
+            if (reader < 5 && (open.isEmpty() || random.nextInt(3) == 0)) {
+                clients.invoke(reader, "read", null);
+                open.add(reader++);
+            } else {
+                int process = open.remove(random.nextInt(open.size()));
+                clients.ok(process, process < 3 ? null : texts.get(random.nextInt(texts.size())));
+            }
+        }
+        History history = clients.build();
+        Model<?> model = Models.named("kv-append");
+        if (Linearizability.check(
+                        history, CheckOptions.defaults().withModel(model).withThreads(1))
+                instanceof Verdict.Violated violated) {
+            verify(Definition.of(model, history), violated.counterexample(), "monitor");
+        }
+    }
+
     @Example
     void everyModelOfLinearizabilityHasStatements() {
         Models.all().forEach(model -> assertTrue(MODELS.containsKey(model.name()), model.name()));
@@ -281,6 +307,46 @@ final class EvidenceProperties {
                         : projected ? projected(o, claim) : o)
                 .toList();
         assertFalse(claim.definition.isLinearizable(alone, Objects.requireNonNull(start)), "linearizable alone");
+        if (example.culprit().f().equals(Operation.READ)) {
+            assertReadIsNeeded(claim, alone, start);
+        }
+    }
+
+    private static void assertReadIsNeeded(Claim claim, List<Operation> alone, Object start) {
+        Operation read = claim.example.culprit();
+        // A proof may end with the read's response, when the outcome of the operations in progress was unknown.
+        List<Operation> upToRead = alone.stream()
+                .map(o -> o.outcome() == Outcome.OK && o.f().equals(Operation.CAS) && o.completed() > read.completed()
+                        ? Definition.indeterminate(o)
+                        : o)
+                .toList();
+        List<Operation> proof = claim.definition.isLinearizable(upToRead, start) ? alone : upToRead;
+        // These two roles only say where the value that was read could have come from.
+        List<Operation> others = proof.stream()
+                .filter(o -> o.index() != read.index())
+                .filter(o -> !claim.example
+                        .roles()
+                        .getOrDefault(o.index(), "")
+                        .matches("is recorded as failed|the first write of it"))
+                .toList();
+        // Unless texts are distinct letters, this test cannot erase a hidden append from the other reads.
+        boolean keepsHiddenAppend = !hasDistinctLetters(claim)
+                && claim.all.stream()
+                        .filter(o -> Claim.may(o, "append") && !claim.shows(o::equals))
+                        .anyMatch(hidden -> others.stream()
+                                .anyMatch(o -> o.result() instanceof String text
+                                        && text.contains(String.valueOf(hidden.argument()))));
+        assertTrue(
+                keepsHiddenAppend || claim.definition.isLinearizable(others, start),
+                "violated without the blamed read");
+    }
+
+    private static boolean hasDistinctLetters(Claim claim) {
+        List<String> texts = claim.all.stream()
+                .filter(o -> Claim.may(o, "add|enqueue|append|write") && !Boolean.FALSE.equals(o.result()))
+                .map(o -> Claim.show(o.argument()))
+                .toList();
+        return texts.stream().filter(text -> text.length() == 3).distinct().count() == texts.size();
     }
 
     /** Without the elements whose only source is not shown: they would make any response look wrong. */
@@ -304,13 +370,7 @@ final class EvidenceProperties {
             rest.removeIf(element -> hidden.contains(Claim.show(element)));
             return Definition.with(o, o.outcome(), rest);
         }
-        boolean distinctLetters = sources.stream()
-                        .map(source -> Claim.show(source.argument()))
-                        .filter(text -> text.length() == 3)
-                        .distinct()
-                        .count()
-                == sources.size();
-        if (o.result() instanceof String text && distinctLetters) {
+        if (o.result() instanceof String text && hasDistinctLetters(claim)) {
             StringBuilder rest = new StringBuilder();
             text.chars()
                     .filter(letter -> !hidden.contains("\"" + (char) letter + "\""))
