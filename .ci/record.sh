@@ -40,9 +40,9 @@ disturbed_setup() { true; }
 # Its failures cannot be told apart.
 disturbed_strict() { false; }
 
-# It has the exit codes of minos. The testbed can also fail after it has printed a violation.
+# It has the exit codes of minos. The testbed can also fail after it has printed a violation, or on a bug of its own.
 disturbed_minos() {
-  [[ $code == [23] ]] && ! grep -aqiP 'violated(?! \((expected|allowed)\))|violation not found|\(unexpected\)|writes lost' "$log"
+  [[ $code == [23] ]] && ! grep -aqiP 'violated(?! \((expected|allowed)\))|violation not found|\(unexpected\)|writes lost|(NullPointer|Illegal\w+|Bounds|ClassCast)Exception' "$log"
 }
 
 # .ci/stores, if each of its failed runs had no verdict.
@@ -60,14 +60,21 @@ disturbed_tests() {
 
 # recorded_attempt KIND NAME COMMAND...: sets $result, which holds that of the previous attempt, if any.
 recorded_attempt() {
-  local kind=$1 name=$2 before=$result started=$SECONDS used=-
+  local kind=$1 name=$2 before=$result started=$SECONDS used=- was_clean=''
   shift 2
+  left >/dev/null || was_clean=yes
   if [[ "$* " == *[\ =]"$seed "* ]]; then used=$seed; fi
   if ! attempt "$name${before:+, again}" 0 "$@" 9>&-; then
-    if "disturbed_$kind"; then result=disturbed; fi
+    if [[ $before != disturbed ]] && "disturbed_$kind"; then result=disturbed; fi
     cp "$log" "$(mktemp "${log%.log}.$commit.$result.XXXX")"
+  elif [[ $result == *skipped && -n $before$has_failed ]]; then
+    say "$name" "FAILED: it may have skipped what failed before"
+    result=failed
+  elif [[ -n $was_clean ]] && ! nothing_left; then
+    say "$name" "FAILED: it left a process"
+    result=failed
   elif [[ $before == disturbed ]]; then
-    if [[ $result == skipped ]]; then result=disturbed; else result=flaky; fi
+    result=flaky
   fi
   note "$name" "$result" "$used" $((SECONDS - started))
   if [[ $before == failed ]]; then result=failed; fi
@@ -75,9 +82,10 @@ recorded_attempt() {
 
 # check KIND NAME COMMAND...: one step of $part. A command that runs tests passes $alone on to Maven.
 check() {
-  local name=$2 on='' result='' alone=()
+  local name=$2 on='' result='' has_failed='' alone=()
   log=$kept/$(log_name "$name")
   [[ $1 == setup ]] || read -r on result < <(standing "$name")
+  if [[ $result =~ failed|disturbed ]]; then has_failed=yes; fi
   if [[ $result == skipped || ($result =~ failed|disturbed && $on != "$commit") ]]; then result=; fi
   if [[ -n $result && $result != disturbed ]]; then
     say "$name" "$result, as recorded on $on"

@@ -10,6 +10,7 @@ from pathlib import Path
 # Each attempt runs the next of the given commands. No step starts a node, so the search for processes is replaced.
 NIGHT = """
 source "$0/common.sh"; source "$0/record.sh"
+left() { [[ -e node ]]; }
 nothing_left() { [[ ! -e node ]]; }
 commit=$1 kind=$2 part=long attempts=("${@:3}") tried=0
 next() { (eval "${attempts[tried]}"); local code=$?; tried=$((tried + 1)); return $code; }
@@ -64,7 +65,7 @@ class RecordTest(unittest.TestCase):
     def test_a_step_is_repeated_once_and_must_then_pass(self) -> None:
         for commit, second in ("a1", "exit 2"), ("b2", "echo skipped: no etcd"):
             self.assertEqual(1, self.night("minos", "exit 2", second, "true", commit=commit))
-        self.assertEqual(["a1 disturbed 7"] * 2 + ["b2 disturbed 7"] * 2, self.rows())
+        self.assertEqual(["a1 disturbed 7", "a1 failed 7", "b2 disturbed 7", "b2 failed 7"], self.rows())
 
     def test_a_step_is_not_repeated_beside_a_node_that_it_left(self) -> None:
         self.assertEqual(1, self.night("minos", "touch node; exit 2", "rm node"))
@@ -76,6 +77,18 @@ class RecordTest(unittest.TestCase):
         self.assertEqual(0, self.night("minos", "false", commit="c3"))
         self.assertIn("ok, as recorded on b2", self.said)
         self.assertEqual(["a1 failed 7", "a1 ok 7", "b2 ok 7"], self.rows())
+
+    def test_resuming_clears_no_failure_without_a_whole_pass(self) -> None:
+        skipped, partly = "echo skipped: no etcd", "echo skipped: no etcd; echo done"
+        for first, later, commit in ((("false", "false"), skipped, "b2"), (("false", "false"), partly, "b2"),
+                                     (("exit 2", partly), "true", "a1"), (("exit 2", "exit 2"), "true", "a1"),
+                                     (("echo NullPointerException; exit 3", "true"), "true", "a1"),
+                                     (("touch node",), "true", "a1")):
+            with self.subTest(first=first, later=later):
+                (self.home / "kept/record.tsv").unlink(missing_ok=True)
+                self.assertEqual(1, self.night("minos", *first))
+                (self.home / "node").unlink(missing_ok=True)
+                self.assertEqual(1, self.night("minos", later, later, commit=commit))
 
     def test_resuming_runs_setup_and_skipped_steps_again(self) -> None:
         for kind, command in ("strict", "echo skipped: no etcd"), ("strict", "true"), ("setup", "true"):
