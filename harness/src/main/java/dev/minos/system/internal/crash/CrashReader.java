@@ -21,11 +21,16 @@ public final class CrashReader {
     private static final int SHUTDOWN_LINES = 50;
 
     /** These end only a thread, so they explain no exit. */
-    private static final Pattern SURVIVABLE =
-            Pattern.compile("^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception");
+    private static final Pattern SURVIVABLE = Pattern.compile(
+            "^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception|^(Caused by: )?java\\.lang\\.");
 
     private static final Pattern EXCEPTION =
             Pattern.compile("^\\S*(Error|Exception)\\b|" + Pattern.quote(StackTrace.TRACEBACK));
+
+    /** Only an exception that reached the top has such a frame. */
+    private static final Pattern MAIN_PROGRAM = Pattern.compile("<(module|main)>'?$");
+
+    private static final int GO_PANIC = 2;
 
     private final List<String> log;
     private final Predicate<String> isCrashLine;
@@ -65,11 +70,20 @@ public final class CrashReader {
         return explaining(code, log.size()).orElseGet(() -> unannounced(code));
     }
 
-    /** The stack trace with which the log ends, as an uncaught exception does. */
+    /** The stack trace with which the log ends, or which reached the main program just before, as an uncaught exception does. */
     public Optional<CrashReport> closingTrace() {
         return lastTrace()
-                .filter(trace -> log.subList(trace.to(), log.size()).stream()
-                        .allMatch(line -> line.isBlank() || line.startsWith("Node.js v")));
+                .filter(trace -> linesAfter(trace) == 0
+                        || (linesAfter(trace) <= LastWords.REACH
+                                && log.subList(trace.from(), trace.to()).stream()
+                                        .anyMatch(MAIN_PROGRAM.asPredicate())));
+    }
+
+    private long linesAfter(CrashReport trace) {
+        return log.stream()
+                .skip(trace.to())
+                .filter(line -> !line.isBlank() && !line.startsWith("Node.js v"))
+                .count();
     }
 
     private Optional<CrashReport> explaining(int code, int end) {
@@ -77,11 +91,33 @@ public final class CrashReader {
             return Optional.empty();
         }
         CrashReport last = logged.get(logged.size() - 1);
-        boolean isLast = traceAt(last.from()).dumpsState()
-                || (end - last.to() <= SHUTDOWN_LINES
-                        && LastWords.of(log.subList(0, end), last.to()).isEmpty());
-        boolean isFatal = !SURVIVABLE.matcher(log.get(last.from())).find();
+        List<Integer> words = LastWords.of(log.subList(0, end), last.to());
+        boolean isLast = (end - last.to() <= SHUTDOWN_LINES && words.isEmpty()) || endsDump(last, code, words);
+        // Rust can be built to abort at a panic in any thread.
+        boolean isFatal = !SURVIVABLE.matcher(log.get(last.from())).find()
+                || (code == Signal.SIGABRT.exitCode()
+                        && last.to() == end
+                        && log.get(last.from()).startsWith("thread '"));
         return isLast && isFatal && fits(code, last) ? Optional.of(last) : Optional.empty();
+    }
+
+    /** Whether the lines after a crash are its dump of threads or statistics. A pipeline exits with 0. */
+    private boolean endsDump(CrashReport crash, int code, List<Integer> words) {
+        TraceFormat format = traceAt(crash.from()).format();
+        if (format == null || !format.dumpsState()) {
+            return false;
+        }
+        boolean wentOn = words.stream().map(log::get).anyMatch(LastWords::hasTime);
+        boolean isSignalled = code == 0 || Signal.ofExit(code).isPresent();
+        return format == TraceFormat.GO
+                ? !wentOn && (isSignalled || code == GO_PANIC)
+                : isSignalled || format == TraceFormat.SANITIZER;
+    }
+
+    /** Whether the process went on after a trace, as it does after a failed connection that it logged as a warning. */
+    private boolean wasHandled(CrashReport trace) {
+        boolean isRetry = trace.from() > 0 && LastWords.isRoutine(log.get(trace.from() - 1)) && trace.mayBeGivingUp();
+        return linesAfter(trace) > (isRetry ? 0 : LastWords.REACH);
     }
 
     /** A program chooses to exit or to abort. Any other signal has nothing to do with words that do not name it. */
@@ -96,18 +132,20 @@ public final class CrashReader {
         CrashReport silence = new CrashReport(exit, "", List.of(), log.size(), log.size());
         Optional<CrashReport> last = lastTrace();
         List<Integer> words = LastWords.of(log, last.map(CrashReport::to).orElse(0));
-        CrashReport trace =
-                last.filter(one -> log.size() - one.to() <= LastWords.REACH).orElse(silence);
-        String said = words.stream().map(i -> log.get(i).strip()).collect(Collectors.joining(" | "));
+        CrashReport trace = last.filter(one -> !wasHandled(one)).orElse(silence);
+        String said = words.stream()
+                .map(i -> log.get(i).strip())
+                .filter(line -> trace.frames().isEmpty() || !(LastWords.hasTime(line) && LastWords.isAboutPeers(line)))
+                .collect(Collectors.joining(" | "));
         CrashReport report = new CrashReport(
                 exit,
                 trace.message() + (trace.message().isEmpty() || said.isEmpty() ? "" : " | ") + said,
                 trace.frames(),
                 words.stream().reduce(trace.from(), Math::min),
                 log.size());
-        boolean isDump = !trace.frames().isEmpty()
-                && logged.isEmpty()
-                && traceAt(trace.from()).dumpsState();
+        TraceFormat format =
+                trace.frames().isEmpty() ? null : traceAt(trace.from()).format();
+        boolean isDump = logged.isEmpty() && format != null && format.dumpsState();
         return isDump || fits(code, report) ? report : silence;
     }
 

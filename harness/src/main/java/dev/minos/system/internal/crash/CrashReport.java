@@ -23,6 +23,8 @@ public record CrashReport(String exit, String message, List<String> frames, int 
     private static final Pattern BANNER = Pattern.compile(
             "(?i)bug report|has been detected|^exception in thread|java\\.lang\\.\\w+|^terminate called [^|]*$|^\\W*(\\w++\\W*+){0,3}$");
 
+    private static final Pattern FATAL = Pattern.compile("\\bFATAL\\b| C \\| |level\"?[=:] ?\"?fatal");
+
     public CrashReport {
         frames = List.copyOf(frames);
     }
@@ -30,19 +32,19 @@ public record CrashReport(String exit, String message, List<String> frames, int 
     /** What two occurrences of this crash have in common. */
     public String identity() {
         String words = Masking.of(message) + (frames.isEmpty() ? "" : " in " + String.join(" < ", frames));
-        if (frames.isEmpty() && !isSpecific()) {
+        if (frames.isEmpty()) {
             words += Masking.places(message);
         }
         return exit.isEmpty() || words.isEmpty() ? exit + words : exit + ": " + words;
     }
 
-    /** Whether it has frames, or a crash line with a message of the store's own. */
+    /** Whether it has frames, or a crash line or fatal error with a message of the store's own. */
     public boolean isSpecific() {
         return !frames.isEmpty()
-                || (exit.isEmpty()
+                || ((exit.isEmpty() || FATAL.matcher(message).find())
                         && !isCodeOnly()
                         && !RUNTIME_ERROR.matcher(message).find()
-                        && !BANNER.matcher(message).find());
+                        && !BANNER.matcher(Masking.of(message)).find());
     }
 
     /** Whether nothing is known of it but an exit code or a signal. */
@@ -53,7 +55,7 @@ public record CrashReport(String exit, String message, List<String> frames, int 
     /** Whether the process may have given up on its peers: it says so, or nothing at all. */
     public boolean mayBeGivingUp() {
         return message.isEmpty()
-                || (LastWords.isAboutPeers(message)
+                || (LastWords.isAboutPeers(Masking.of(message))
                         && !RUNTIME_ERROR.matcher(message).find());
     }
 }

@@ -25,10 +25,18 @@ final class LastWords {
     private static final Pattern TIME = Pattern.compile("\\d:\\d\\d:\\d\\d|^\\{\"");
 
     private static final Pattern PEERS = Pattern.compile(
-            "(?i)connect|ECONN|reach|timed? ?out|deadline|quorum|majority"
+            "(?i)connect|ECONN|\\breach\\b|(is|are|host) unreachable|UNREACH\\b|timed? ?out|deadline|quorum|majority"
                     + "|\\bpeers?\\b|\\bdial|no (leader|primary|route|answer|response)|\\bjoin|broken pipe|state transfer|\\bSST\\b");
 
     private LastWords() {}
+
+    static boolean isRoutine(String line) {
+        return ROUTINE.matcher(line).find();
+    }
+
+    static boolean hasTime(String line) {
+        return TIME.matcher(line).find();
+    }
 
     static boolean isAboutPeers(String text) {
         return PEERS.matcher(text).find();
@@ -49,13 +57,13 @@ final class LastWords {
                 continue;
             }
             examined++;
-            if (ROUTINE.matcher(line).find()) {
+            if (isRoutine(line)) {
                 between.clear();
             } else if (isError(log, i, words) || ((examined == 1 || isOfTrace(log, i)) && !isOrdinary(log, i))) {
                 words.addAll(0, between);
                 words.add(0, i);
                 between.clear();
-            } else if (!TIME.matcher(line).find() && !isOrdinary(log, i)) {
+            } else if (!hasTime(line) && !isOrdinary(log, i)) {
                 between.add(0, i);
             }
         }
@@ -71,7 +79,7 @@ final class LastWords {
     /** Whether the line may belong to the stack trace of a runtime that is not in the table. */
     private static boolean isOfTrace(List<String> log, int index) {
         String line = log.get(index);
-        return !TIME.matcher(line).find()
+        return !hasTime(line)
                 && (StackTrace.isIndented(log.get(index + 1))
                         || !Masking.places(line).isEmpty());
     }

@@ -11,9 +11,9 @@ final class Masking {
 
     private static final Pattern DIRECTORY = Pattern.compile("[\\w.~-]*+/[^\\s\"',;()]*/");
 
-    /** Months and weekdays, and single characters, which parsers quote from their input. */
+    /** Months and weekdays, and what parsers quote from their input. */
     private static final Pattern VALUE = Pattern.compile(
-            "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun|AM|PM)\\b|'.'"
+            "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun|AM|PM)\\b|'.'|(?<=, ).*(?= is not valid JSON)"
                     + "|(?<=:\\d\\d\\.\\d{3} )[A-Z]{1,3}[TC]\\b");
 
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.:+/@-])(?=[\\w.:+/@-]*\\d)[\\w.:+/@-]++");
@@ -30,9 +30,14 @@ final class Masking {
         String text = THREAD.matcher(message).replaceAll("");
         text = DIRECTORY.matcher(text).replaceAll("");
         text = VALUE.matcher(text).replaceAll("0");
-        text = NUMBER.matcher(text).replaceAll("#");
+        text = NUMBER.matcher(text).replaceAll(word -> masked(word.group()));
         text = NUMBERS.matcher(text).replaceAll("#");
         return SPACE.matcher(text).replaceAll(" ").strip();
+    }
+
+    /** The name of a file keeps its words. */
+    private static String masked(String word) {
+        return word.matches(".*\\.[a-z]{2,}") ? word.replaceAll("[a-zA-Z]*\\d\\p{Alnum}*", "#") : "#";
     }
 
     /** The first source lines that a message names, as a suffix. Without frames, nothing else tells two places apart. */

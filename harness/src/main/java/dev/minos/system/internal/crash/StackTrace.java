@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the message that begins at a line of a log, with its frames and causes. Belongs to one thread. */
@@ -30,7 +31,6 @@ final class StackTrace {
             Pattern.compile("^Caused by: |^\\s+\\[cause]: |^ ---> |^\\S+:\\d+:in [`'].*': ");
     private static final Pattern CHAIN = Pattern.compile("^(The above exception was|During handling of the above)");
     private static final Pattern FILLER = Pattern.compile("^(Backtrace:|addr2line: |created by |note: |}$)");
-    private static final Pattern CARETS = Pattern.compile("\\s*\\^+");
 
     /** Rust and glibc name the place in the first line. */
     private static final Pattern PLACE =
@@ -129,16 +129,22 @@ final class StackTrace {
             expectsTraceback = true;
             return true;
         }
-        boolean isSource = format == TraceFormat.RUBY
-                && index + 1 < log.size()
-                && CARETS.matcher(log.get(index + 1)).matches();
-        return isSource
+        return (format == TraceFormat.RUBY && isRubyMessage(index))
                 || ((format != null || index == to)
                         && (isIndented(line) || FILLER.matcher(line).find()));
     }
 
-    boolean dumpsState() {
-        return format != null && format.dumpsState();
+    /** Ruby prints the source, suggestions and further lines of the message between its first two frames. */
+    private boolean isRubyMessage(int index) {
+        return log.subList(index, Math.min(log.size(), index + LEAD)).stream()
+                .takeWhile(line -> !CAUSE.matcher(line).find())
+                .anyMatch(line -> line.startsWith("\tfrom "));
+    }
+
+    /** Null if it has no frames. */
+    @Nullable
+    TraceFormat format() {
+        return format;
     }
 
     CrashReport report() {
@@ -152,12 +158,17 @@ final class StackTrace {
                 "", String.join(" | ", messages.stream().map(String::strip).toList()), frames, from, to);
     }
 
+    /** If a library may fill the top frames, its caller is added. */
     private static List<String> top(List<Frame> stack) {
         List<Frame> own = stack.stream().filter(Frame::isOwn).toList();
-        return IntStream.range(0, own.size())
+        Stream<String> top = IntStream.range(0, own.size())
                 .mapToObj(i -> own.get(i).name() + (i == 0 ? own.get(i).line() : ""))
                 .distinct()
-                .limit(TOP_FRAMES)
-                .toList();
+                .limit(TOP_FRAMES);
+        Stream<String> caller = own.stream()
+                .filter(frame -> !frame.origin().equals(own.get(0).origin()))
+                .limit(1)
+                .map(Frame::name);
+        return Stream.concat(top, caller).distinct().toList();
     }
 }

@@ -28,7 +28,7 @@ public enum TraceFormat {
                     + "|/(zap|capnslog|logrus|zerolog|glog|klog)[./]|\\.(Panic|Fatal)f?\\("),
     /** A frame without a position comes from a build without debug information, in which inlining hides the place. */
     RUST(
-            List.of(" panicked at "),
+            List.of(" panicked at ('|\\S+:\\d)"),
             "\\h+\\d+: +(?:0x\\w+ - )?(?<function>.+)\\n\\h+at (?<file>.+?):(?<line>\\d+)",
             "at /rustc/|/rustlib/|libc.start"),
     PYTHON(
@@ -67,6 +67,8 @@ public enum TraceFormat {
     /** The hashes in Rust's symbols change with every build. */
     private static final Pattern HASH = Pattern.compile("\\[\\p{XDigit}{8,}]|::h\\p{XDigit}{16}");
 
+    private static final Pattern ORIGIN = Pattern.compile(".*(-packages|node_modules|gems)/[^/]+|.*/|([^.]+\\.){0,3}");
+
     @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
     private final List<String> crashLines;
 
@@ -84,8 +86,11 @@ public enum TraceFormat {
         this.library = Pattern.compile(library);
     }
 
-    /** @param line the suffix of the name if this is the top frame; mostly empty, so that an edit above it changes nothing */
-    record Frame(TraceFormat format, String name, String line, boolean isOwn) {}
+    /**
+     * @param line the suffix of the name if this is the top frame; mostly empty, so that an edit above it changes nothing
+     * @param origin its library, directory or package
+     */
+    record Frame(TraceFormat format, String name, String line, String origin, boolean isOwn) {}
 
     public static List<Pattern> crashLines() {
         return Arrays.stream(values())
@@ -108,10 +113,12 @@ public enum TraceFormat {
         }
         String function = Objects.requireNonNullElse(found.group("function"), "");
         String file = found.group("file").substring(found.group("file").lastIndexOf('/') + 1);
+        Matcher origin = ORIGIN.matcher(file.isEmpty() ? function : found.group("file"));
         return Optional.of(new Frame(
                 this,
                 (HASH.matcher(function).replaceAll("") + " " + file).strip(),
                 ANONYMOUS.matcher(function).find() ? ":" + found.group("line") : "",
+                origin.lookingAt() ? origin.group() : "",
                 !library.matcher(found.group()).find()));
     }
 

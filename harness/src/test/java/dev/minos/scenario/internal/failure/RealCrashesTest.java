@@ -95,10 +95,10 @@ final class RealCrashesTest {
             stores/redis-segfault         ; crashed/.*crashed by signal.* in debugCommand < call.*
             stores/etcd-zap-database      ; crashed/panic: failed to recover .*NewServer < .*StartEtcd.*
             stores/etcd-capnslog-database ; crashed/panic: recovering backend .*NewServer < .*StartEtcd.*
-            stores/etcd-zap-wal           ; last-words/code 1: .*crc mismatch.*
-            stores/etcd-capnslog-wal      ; last-words/code 1: # C . etcdmain: walpb: crc mismatch
+            stores/etcd-zap-wal           ; crashed/code 1: .*crc mismatch.*
+            stores/etcd-capnslog-wal      ; crashed/code 1: # C . etcdmain: walpb: crc mismatch
             stores/postgres-checkpoint    ; crashed/.*PANIC: could not locate a valid checkpoint record
-            stores/postgres-lock          ; last-words/code 1: .*lock file "postmaster.pid" is empty
+            stores/postgres-lock          ; crashed/code 1: .*lock file "postmaster.pid" is empty
             stores/postgres-segfault      ; code-only/.*checkpointer.*Segmentation fault
             stores/mariadb-segfault       ; crashed/.*got signal.* in _Z26handle_connections.*
             stores/zookeeper-path         ; crashed/code 1: java.lang.StringIndex.* in \\S+doWarnForRelativePath.*
@@ -173,10 +173,59 @@ final class RealCrashesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"node-main, exit/1, true", "rust-main, exit/101, true", "go-nil, exit/2, false"})
+    @CsvSource({
+        "node-main, exit/1, true",
+        "rust-main, exit/101, true",
+        "rust-abort, exit/134, true",
+        "go-nil, exit/2, false"
+    })
     void aReleasedKeyMatchesWhatItDidAndNoMore(String program, String key, boolean matches) throws IOException {
         assertEquals(
                 matches, only(Output.of(program + "/replay")).releasedKeys().contains(key));
+    }
+
+    @Test
+    void aCrashThatWasCaughtExplainsNoLaterExit() throws IOException {
+        Output fatal = new Output("12:00:01 INFO served\n".repeat(20) + "12:00:02 FATAL the log is corrupt\n", 2);
+        assertTrue(kinds("line", fatal.after(Output.of("go-logged/replay").log)).contains(only(fatal)));
+        assertEquals(
+                2,
+                kinds("line", new Output("java.lang.AssertionError\n\tat a.B.c(B.java:1)\nINFO served\n", 7))
+                        .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "panic: unreachable",
+        "thread 'main' panicked at peer.rs:2:3:;the log has a gap",
+        "Exception in thread \"QuorumPeer\" java.lang.IllegalStateException",
+        "Error: the term went back;    at vote (a.js:1:2);12:00:01 ERROR cannot connect to n2"
+    })
+    void aWordNearACrashDoesNotMakeItGivingUp(String log) throws IOException {
+        assertNotEquals(
+                List.of(), kinds("started cut_off reconnected line", new Output(log.replace(';', '\n') + "\n", 2)));
+    }
+
+    @Test
+    void aRetryThatWasLoggedWithItsTraceIsNoPartOfALaterCrash() throws IOException {
+        String retry = "WARNING retrying\nError: connect ECONNREFUSED\n    at send (a.js:1:2)\nINFO applied 5\n";
+        for (Output crash : List.of(new Output("", 134), new Output("the log is corrupt\n", 1))) {
+            assertEquals(only(crash), only(crash.after(retry)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"panic: cannot open /data/PLACE-1.log", "PLACE.cc:12] PANIC: the status is not ok"})
+    void theNameOfAFileTellsCrashesApart(String line) throws IOException {
+        assertNotEquals(
+                only(new Output(line.replace("PLACE", "wal"), 2)),
+                only(new Output(line.replace("PLACE", "snapshot"), 2)));
+    }
+
+    @Test
+    void anUncaughtExceptionDuringAStopMayBeFollowedByAFarewell() throws IOException {
+        Output crash = Output.of("python-main/replay");
+        assertEquals(List.of(only(crash)), kinds("sigterm line", new Output("INFO bye\n", 1).after(crash.log)));
     }
 
     private FailureKind only(Output output) throws IOException {
