@@ -45,11 +45,16 @@ final class HeldLocks {
         }
     }
 
-    /** By {@code nanos} all locks had been refused, and the oldest was taken at {@code takenNanos} at the latest. */
-    record Refusal(long nanos, long takenNanos) {
+    /**
+     * By {@code nanos} all locks had been refused, and the oldest was taken at {@code takenNanos} at the latest.
+     *
+     * @param firstNanos the first such moment since the last acknowledged write
+     */
+    record Refusal(long nanos, long takenNanos, long firstNanos) {
         /** A fault may cause an election, and a new leader renews the sessions that have not expired. */
         boolean isWithin(Duration lease, List<FaultTimeline.Span> faults) {
-            long renewed = takenNanos;
+            // Acquires that keep timing out must not excuse a store that cannot write.
+            long renewed = Math.min(takenNanos, firstNanos + lease.toNanos());
             for (FaultTimeline.Span fault : faults.stream()
                     .sorted(Comparator.comparingLong(FaultTimeline.Span::fromNanos))
                     .toList()) {
@@ -96,7 +101,9 @@ final class HeldLocks {
                     || now - refusals.get(refusals.size() - 1).nanos() >= RESOLUTION_NANOS;
             if (isDue && refused.size() == locks.size()) {
                 refusals.add(new Refusal(
-                        now, refused.stream().mapToLong(Lock::takenNanos).min().orElseThrow()));
+                        now,
+                        refused.stream().mapToLong(Lock::takenNanos).min().orElseThrow(),
+                        refusals.isEmpty() ? now : refusals.get(0).nanos()));
                 refused.clear();
             }
         }

@@ -39,6 +39,8 @@ final class HeldLocksTest {
         "a released lock is refused,   AR----A,     ?-----A,     , stall",
         "a lock was never taken,       -----A,      ?----A,      , stall",
         "only one lock gets responses, ?????A,      A----A,      , stall",
+        "timeouts take them again,     ?---?---A,   ?---?---A,   , none",
+        "timeouts never end,           ?-?-?-?-?-?-?-?-A, ?-?-?-?-?-?-?-?-A, , stall",
         "the refusals end,             ?-xxxxA,     A-xxxxA,     , stall"
     })
     void onlyRefusalsOfLocksThatMayBeHeldCountAsService(
