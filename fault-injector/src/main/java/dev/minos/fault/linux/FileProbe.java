@@ -133,6 +133,10 @@ public final class FileProbe {
         return isolated(() -> (Long) Files.getAttribute(file, "unix:dev"));
     }
 
+    public static long inode(Path file) throws IOException {
+        return isolated(() -> (Long) Files.getAttribute(file, "unix:ino"));
+    }
+
     /** Opens and closes a file in the background, in a thread that first stores its kernel id. */
     public static Future<?> startOpening(Path file, AtomicInteger thread) {
         return start(() -> {

@@ -62,6 +62,7 @@ class FailingCallsIT {
                         switch (words.get(0)) {
                             case "impose" -> node.disk.impose(trouble(words));
                             case "lift" -> node.disk.lift(trouble(words));
+                            case "sees-syncfs" -> done.print(node.disk.seesSyncCalls());
                             default -> node.disk.powerFailure();
                         }
                         done.println();

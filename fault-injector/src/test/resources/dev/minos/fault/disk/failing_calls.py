@@ -23,6 +23,7 @@ LOOP_SET_STATUS64, LOOP_GET_STATUS64, SIZE_LIMIT_OFFSET = 0x4c04, 0x4c05, 32
 
 VISIBLE = 'reads and mappings show the accepted bytes and no refused ones'
 REPORTED = 'a failed writeback is reported once to each descriptor that was open'
+SYNCFS = 'syncfs reports a failed fsync once to each descriptor that was opened before its first report'
 DURABLE = 'a page that was synced after its last change survives a power failure'
 SPARSE = 'ftruncate needs no space'
 ALLOCATED = 'a full disk accepts a write within allocated blocks that begins in the file or in reserved space'
@@ -43,6 +44,9 @@ class Ext4:
         # A periodic commit on the failing device would abort the journal.
         subprocess.check_call(['mount', '--no-canonicalize', '-text4', '-oloop,commit=600', self.path, directory])
         self.device = subprocess.check_output(['findmnt', '-noSOURCE', directory]).strip()
+
+    def sees_syncfs(self):
+        return True
 
     def limit(self, size):
         with open(self.device, 'rb') as device:
@@ -75,6 +79,9 @@ class Ext4:
 
 
 class Ours:
+    def sees_syncfs(self):
+        return input('sees-syncfs\n') == 'true'
+
     def impose(self, fault):
         input('impose %s\n' % fault)
 
@@ -235,6 +242,18 @@ class File:
                     require(DURABLE, page == self.expected[start:start + PAGE])
 
 
+def syncfs_after_failed_fsync():
+    with contextlib.closing(File(directory + '/synced')) as file:
+        file.write_at(0, PAGE)
+        with under('disk-error fsync'):
+            attempt(os.fsync, file.any())
+        file.descriptors.append(os.open(directory, os.O_RDONLY))
+        for descriptor in file.descriptors:
+            require(SYNCFS, [LIBC.syncfs(descriptor), LIBC.syncfs(descriptor)] == [-1, 0])
+        file.descriptors.append(os.open(directory + '/later', os.O_CREAT))
+        require(SYNCFS, LIBC.syncfs(file.descriptors[-1]) == 0)
+
+
 CALLS = [File.write, File.write_mapped, File.fsync, File.restart, File.grow, File.failed_writeback,
          File.refused_write, File.refused_write, File.grow_when_full, File.append_when_full]
 
@@ -259,4 +278,6 @@ for number in range(int(rounds)):
     os.unlink(file.path)
 if checked != {VISIBLE, REPORTED, DURABLE, SPARSE, ALLOCATED} or not refusals >= {errno.EIO, errno.ENOSPC}:
     broken.append('only %s were checked, with the errors %s' % (checked, refusals))
+if disk.sees_syncfs():
+    syncfs_after_failed_fsync()
 sys.exit('\n'.join(broken) or 0)

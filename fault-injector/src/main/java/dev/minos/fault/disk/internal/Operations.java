@@ -60,6 +60,8 @@ public final class Operations {
     /** For each open file, by its handle: how many failed fsyncs it has reported, or were before its time. */
     private final Map<Long, Long> reported = new HashMap<>();
 
+    final SyncfsErrors syncfsErrors = new SyncfsErrors();
+
     private long handles;
     private long probeArrivedNanos;
     private volatile @Nullable Duration probeTook;
@@ -131,7 +133,7 @@ public final class Operations {
         if (fate == DiskSteps.Fate.TEAR && change.operation().equals("write")) {
             change.inode().bytes().write(q.longNumber(8), q.data(40, q.number(16)));
         } else if (fate == DiskSteps.Fate.ERROR && isFsync && !change.inode().isDirectory()) {
-            failFsync(change.inode().bytes(), q.longNumber(0));
+            failFsync(change.inode().bytes(), q);
         }
         if (fate != null) {
             throw new Refusal(Refusal.EIO);
@@ -178,9 +180,9 @@ public final class Operations {
             case 23 -> inode(q.node()).attributes.list(q, r);
             case 24 -> inode(q.node()).attributes.remove(q.name(0));
             case 26 -> initialise(q, r);
-            case 27 -> r.opened(++handles, 0);
+            case 27 -> openDirectory(q, r);
             case 28 -> readDirectory(q, r);
-            case 29 -> listings.remove(q.longNumber(0));
+            case 29 -> releaseDirectory(q.longNumber(0));
             case 35, 51 -> create(q, r);
             case 38 -> {} // destroy
             case 39 -> throw ioctl(q.number(12));
@@ -213,6 +215,7 @@ public final class Operations {
         if (q.number(0) != 7) {
             throw new Refusal(Refusal.EINVAL);
         }
+        syncfsErrors.mounted();
         ByteBuffer data = r.data();
         data.putInt(7).putInt(31).putInt(q.number(8)).putInt(q.number(12) & INIT_WANTED);
         data.putShort((short) 16)
@@ -334,6 +337,7 @@ public final class Operations {
         int writable = (q.number(0) & O_RDWR) == 0 ? 0 : 1;
         long handle = (++handles << 1) | writable;
         reported.put(handle, file.bytes().failedFsyncs());
+        syncfsErrors.opened(handle, file.number);
         file.mappable += writable;
         // The kernel may evict a page at any time, and a cached one would hide a read error.
         boolean evicts = q.isProbe() ? writable == 1 : troubles.failsReads();
@@ -341,7 +345,19 @@ public final class Operations {
         r.opened(handle, NO_FLUSH | cache | (file == probe || q.isProbe() ? DIRECT_IO : 0));
     }
 
+    private void openDirectory(Request q, Reply r) {
+        long handle = ++handles << 1;
+        syncfsErrors.opened(handle, q.node());
+        r.opened(handle, 0);
+    }
+
+    private void releaseDirectory(long handle) {
+        listings.remove(handle);
+        syncfsErrors.released(handle);
+    }
+
     private void release(Inode file, long handle) {
+        syncfsErrors.released(handle);
         reported.remove(handle);
         file.mappable -= (int) (handle & 1);
     }
@@ -399,9 +415,13 @@ public final class Operations {
         return troubles.any() && troubles.fails(operation, inode == probe ? null : tree.path(inode));
     }
 
-    private void failFsync(Content content, long handle) {
+    private void failFsync(Content content, Request fsync) {
+        long before = content.failedFsyncs();
         content.forsake();
-        reported.put(handle, content.failedFsyncs());
+        reported.put(fsync.longNumber(0), content.failedFsyncs());
+        if (content.failedFsyncs() > before && fsync.node() != PROBE) {
+            syncfsErrors.fsyncFailed(fsync.thread());
+        }
     }
 
     /** Completes an fsync. As on Linux, it fails once if the fsync of another descriptor has lost pages of the file. */
@@ -438,7 +458,7 @@ public final class Operations {
         }
         if (fails(inode, DiskTrouble.Operation.FSYNC)) {
             if (inode.content != null) {
-                failFsync(inode.content, q.longNumber(0));
+                failFsync(inode.content, q);
             }
             throw new Refusal(Refusal.EIO);
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Performs an intercepted sync(2) or syncfs(2) on one disk. Safe for use by many threads. */
 public final class WholeDiskSync {
@@ -58,6 +59,7 @@ public final class WholeDiskSync {
 
     /** Returns whether everything is durable. A fault cannot fail sync(2), which has no way to report it. */
     boolean perform(SyncTrap trap, SyncTrap.Call call) throws IOException {
+        Long file = call.descriptor() != null ? inodeOf(call) : null;
         boolean isFlushed = flushMappings();
         Duration delay = locked(() -> troubles.fsyncDelay(false));
         for (long end = System.nanoTime() + delay.toNanos(); end - System.nanoTime() > 0; ) {
@@ -70,12 +72,23 @@ public final class WholeDiskSync {
                 return false;
             }
             tree.sync();
-            if (call.descriptor() != null && isFlushed && !tree.volatilePaths().isEmpty()) {
+            if (file != null && operations.syncfsErrors.reportsTo(call, file)) {
+                return false;
+            }
+            if (call.descriptor() != null && operations.syncfsErrors.isUnreported()) {
                 operations.unsupported("a syncfs(2) that should report an earlier failed fsync");
             }
             return isFlushed;
         } finally {
             lock.unlock();
+        }
+    }
+
+    private static @Nullable Long inodeOf(SyncTrap.Call call) {
+        try {
+            return FileProbe.inode(Path.of("/proc/" + call.thread() + "/fd/" + call.descriptor()));
+        } catch (IOException unreadable) {
+            return null;
         }
     }
 
