@@ -2,6 +2,7 @@ package dev.minos.system;
 
 import dev.minos.fault.Network;
 import dev.minos.fault.ProxyNetwork;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.linux.Interface;
 import dev.minos.fault.namespace.Carrier;
@@ -204,6 +205,11 @@ public final class Wiring {
     /** The way to an address on the loopback interface of a node's own namespace or host. */
     public SocketRoute loopback(String node, InetSocketAddress address) throws IOException {
         return hosts.inside(node, address);
+    }
+
+    /** Null if the nodes use that of their machine. Not API. */
+    public @Nullable SharedMemory sharedMemory() {
+        return hosts.sharedMemory();
     }
 
     NodeHosts hosts() {

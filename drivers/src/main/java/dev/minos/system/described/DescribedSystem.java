@@ -5,6 +5,7 @@ import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.internal.process.ProcessGroup;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
@@ -293,6 +294,11 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         @Override
         public Map<String, String> values(String node) {
             return launcher(node).values();
+        }
+
+        @Override
+        public @Nullable SharedMemory sharedMemory() {
+            return wiring().sharedMemory();
         }
 
         @Override

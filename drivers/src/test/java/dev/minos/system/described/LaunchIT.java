@@ -256,29 +256,51 @@ final class LaunchIT {
     }
 
     @Test
-    void sharedMemoryBelongsToOneClusterAndOutlivesItsProcesses() throws Exception {
-        assumeTrue(NamespaceTestbed.obstacle() == null, "this machine allows no namespaces");
-        Path out = Files.createTempDirectory(Path.of("/dev/shm"), "launch it");
-        Path segment = Path.of(out + ".segment");
-        SystemDescription description = SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
-                command: [sh, -c, 'echo start >> "$0"; cp "$0" seen; readlink /proc/self/ns/ipc > ipc; exec sleep 600', '%s']
-                ready: [test, -s, '{home}/ipc']
-                """.formatted(segment));
-        try (DescribedSystem one = new DescribedSystem(description, 1, directory, Map.of(), 1, Rig.plain());
-                DescribedSystem other = new DescribedSystem(description, 1, out, Map.of(), 1, Rig.plain())) {
-            one.start(PATIENCE);
-            other.start(PATIENCE);
-            Files.delete(directory.resolve("n1/ipc"));
-            injectAndHeal(one, "kill n1");
+    void outsideNamespacesANodeStaysInThoseOfTheMachine() throws Exception {
+        try (DescribedSystem system = system(1, SERVER)) {
+            system.start(PATIENCE);
+            for (String kind : List.of("user", "mnt", "ipc")) {
+                assertEquals(
+                        Files.readSymbolicLink(Path.of("/proc/self/ns", kind)),
+                        Files.readSymbolicLink(
+                                Path.of("/proc/" + system.process("n1").pid(), "ns", kind)));
+            }
+        }
+    }
 
-            assertEquals("start\nstart\n", read("n1/seen"));
-            assertEquals("start\n", Files.readString(out.resolve("n1/seen")));
-            assertNotEquals(read("n1/ipc"), Files.readString(out.resolve("n1/ipc")));
-            assertFalse(Files.exists(segment));
-        } finally {
-            Files.deleteIfExists(segment);
-            Directories.empty(out);
-            Files.delete(out);
+    @Test
+    void inNamespacesSharedMemoryBelongsToOneClusterAndOutlivesItsProcesses() throws Exception {
+        assumeTrue(NamespaceTestbed.obstacle() == null, "this machine allows no namespaces");
+        assertEquals(0, NamespaceTestbed.relaunch(TwoClusters.class, List.of(directory.toString())));
+    }
+
+    public static final class TwoClusters {
+        private TwoClusters() {}
+
+        public static void main(String[] arguments) throws Exception {
+            Path directory = Path.of(arguments[0]);
+            Path out = Files.createTempDirectory(Path.of("/dev/shm"), "launch it");
+            Path segment = Path.of(out + ".segment");
+            SystemDescription description = SystemFile.parse("mine.yaml", LaunchKeysTest.BASE + """
+                    command: [sh, -c, 'echo start >> "$0"; cp "$0" seen; readlink /proc/self/ns/ipc > ipc; exec sleep 600', '%1$s']
+                    ready: [test, -s, '{home}/ipc', -a, -s, '%1$s']
+                    """.formatted(segment));
+            try (DescribedSystem one = new DescribedSystem(description, 1, directory, Map.of(), 1, Rig.plain());
+                    DescribedSystem other = new DescribedSystem(description, 1, out, Map.of(), 1, Rig.plain())) {
+                one.start(PATIENCE);
+                other.start(PATIENCE);
+                Files.delete(directory.resolve("n1/ipc"));
+                injectAndHeal(one, "kill n1");
+
+                assertEquals("start\nstart\n", Files.readString(directory.resolve("n1/seen")));
+                assertEquals("start\n", Files.readString(out.resolve("n1/seen")));
+                assertNotEquals(Files.readString(directory.resolve("n1/ipc")), Files.readString(out.resolve("n1/ipc")));
+                assertFalse(Files.exists(segment));
+            } finally {
+                Files.deleteIfExists(segment);
+                Directories.empty(out);
+                Files.delete(out);
+            }
         }
     }
 

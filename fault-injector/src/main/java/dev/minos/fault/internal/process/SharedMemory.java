@@ -34,9 +34,14 @@ public final class SharedMemory {
         this.way = way;
     }
 
-    /** It lasts until the guard is closed. Returns null if the user has turned it off or the machine does not allow it. */
+    /**
+     * It lasts until the guard is closed. Returns null if it is not wanted or the machine does not allow it. Namespaces
+     * break sudo and container engines, so by default only a testbed that already runs in namespaces makes more.
+     */
     public static @Nullable SharedMemory open(ProcessGuard guard) {
-        if ("host".equals(System.getenv("MINOS_SHARED_MEMORY"))) {
+        String setting = System.getenv("MINOS_SHARED_MEMORY");
+        boolean isWanted = OuterNetwork.isLeft() ? !"host".equals(setting) : "private".equals(setting);
+        if (!isWanted) {
             return null;
         }
         for (Way way : WAYS) {
@@ -81,7 +86,8 @@ public final class SharedMemory {
 
     /** Changes a process so that it starts in these namespaces. */
     public void enter(ProcessBuilder process) {
-        List<String> words = prefix(process.directory().toPath());
+        List<String> words = prefix(
+                process.directory() == null ? Path.of("") : process.directory().toPath());
         // libfaketime creates its shared memory in the first program that loads it.
         String preload = process.environment().remove("LD_PRELOAD");
         if (preload != null) {

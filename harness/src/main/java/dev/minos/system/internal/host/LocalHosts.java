@@ -36,6 +36,11 @@ public final class LocalHosts implements NodeHosts {
     }
 
     @Override
+    public @Nullable SharedMemory sharedMemory() {
+        return memory;
+    }
+
+    @Override
     public Path home(String node) {
         return directory.resolve(node);
     }

@@ -3,6 +3,7 @@ package dev.minos.system.internal.host;
 import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.system.SocketRoute;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,6 +20,11 @@ public interface NodeHosts extends AutoCloseable {
 
     /** A node's process, not yet started. {@code onExit} hears of each of its ends. */
     NodeProcess process(NodeProcess.Spec spec, Consumer<NodeProcess.Exit> onExit);
+
+    /** Null if the nodes use that of their machine. */
+    default @Nullable SharedMemory sharedMemory() {
+        return null;
+    }
 
     /** What starts a node of Minos there; null where this testbed's own JVM and classes do. */
     default @Nullable List<String> program(String node) {

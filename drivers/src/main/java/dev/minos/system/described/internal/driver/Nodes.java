@@ -1,8 +1,10 @@
 package dev.minos.system.described.internal.driver;
 
+import dev.minos.fault.internal.process.SharedMemory;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The nodes of one cluster, as a driver sees them. Thread-safe. */
 public interface Nodes {
@@ -38,6 +40,11 @@ public interface Nodes {
     /** A program's output or a server's message, without the secrets of a Compose project. */
     default String masked(String text) {
         return text;
+    }
+
+    /** What the cluster's clients and commands share with its nodes; null for that of the machine. */
+    default @Nullable SharedMemory sharedMemory() {
+        return null;
     }
 
     /** What clients put before every key; empty unless the cluster is external. */

@@ -158,7 +158,8 @@ public final class Statuses implements AutoCloseable {
             throws IOException {
         Path output = Files.createTempFile("minos-" + check.key(), ".log");
         CountDownLatch exited = new CountDownLatch(1);
-        try (NodeProcess process = new LocalProcess(spec(check, values, output), guard(), exit -> exited.countDown())) {
+        try (NodeProcess process = new LocalProcess(spec(check, values, output), guard(), exit -> exited.countDown())
+                .using(nodes.sharedMemory())) {
             process.start();
             if (!exited.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException("did not exit within " + patience.toSeconds() + " s");

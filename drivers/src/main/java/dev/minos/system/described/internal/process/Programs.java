@@ -2,6 +2,7 @@ package dev.minos.system.described.internal.process;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.ProcessGuard;
+import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Placeholders;
@@ -106,6 +107,10 @@ final class Programs implements AutoCloseable {
 
     /** The process ends with the cluster at the latest. */
     Process start(ProcessBuilder builder) throws IOException {
+        SharedMemory memory = nodes.sharedMemory();
+        if (memory != null) {
+            memory.enter(builder);
+        }
         return guard().start(builder);
     }
 
