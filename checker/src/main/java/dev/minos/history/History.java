@@ -274,6 +274,9 @@ public final class History {
 
     /** The modes that reads name, in alphabetical order; empty when no read names one. */
     public List<String> modes() {
+        if (modeNames.isEmpty()) {
+            return List.of();
+        }
         int read = functionNames.indexOf(Operation.READ);
         boolean[] seen = new boolean[modeNames.size()];
         for (int i = 0; i < size(); i++) {

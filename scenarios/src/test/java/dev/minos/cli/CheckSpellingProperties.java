@@ -102,6 +102,16 @@ class CheckSpellingProperties {
             {'process':0,'type':'invoke','f':'read','time':1};{'process':0,'type':'ok','f':'read','value':1,'time':3} & {'process':0,'type':'invoke','f':'write','value':1,'time':2} | --join | ^0.*new number
             {:process 0 :type :invoke :f :read :time 1};{:process 0 :type :ok :f :read :value 1 :time 3} & {:process 1 :type :invoke :f :write :value 1 :time 4} | --join | ^1
             {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read'} | --join | ^65.*part1:1.*no time
+            {:type :info :value [[:append 1 1]]};{:type :ok :value [[:r 1 [1]]]} | -- | ^0.*warning: no write
+            {:type :ok :value [[:append 1 1]]};{:type :ok :value [[:r 1 [1]]]} | -- | ^0(?!.*no write)
+            {'f':'txn','value':[['r',1,null]],'start':1,'end':2} | --model multi-register | ^0.*warning: no write
+            {'f':'write','value':[['w',1,1]],'output':false,'start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^0.*warning.*returned false
+            {'f':'write','value':[['w',1,1]],'output':'OK','start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^0(?!.*warning)
+            f,value,output,start,end;broadcast,1,false,1,2;read,,[1],3,4 | -- | ^0.*warning.*returned false
+            f,value,start,end,code;put,a,1,2,200;put,b,3,4,409;get,b,5,6,200 | --field mismatch=code:409 | ^0.*warning.*also matches 'write'
+            f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^0.*warning.*also matches 'delete'
+            f,value,start,end,found;get,,1,2,false;put,a,3,4,false;get,a,5,6,true | --field absent=found:false | ^0(?!.*warning)
+            {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read','time':'2026-01-01T00:00:00Z'} | --join | ^65.*part1:1.*one form
             """)
     void theOutputSaysWhatWasUnderstood(String files, String options, String pattern) throws IOException {
         String output = check(files, List.of(options.split(" ", -1)));

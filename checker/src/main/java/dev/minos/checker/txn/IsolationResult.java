@@ -35,7 +35,10 @@ public final class IsolationResult {
                 : decision.reason();
         found = counts(anomalies, seen.counts());
         boolean allowed = anomalies.stream().noneMatch(anomaly -> anomaly.name().equals("internal"));
-        warnings = Stream.of(allowed ? seen.ownWriteWarning() : null, Caveats.changedSteps(seen.history()))
+        warnings = Stream.of(
+                        allowed ? seen.ownWriteWarning() : null,
+                        Caveats.changedSteps(seen.history()),
+                        Caveats.ignoredResult(seen.history()))
                 .flatMap(Stream::ofNullable)
                 .toList();
         keys = seen.keys();

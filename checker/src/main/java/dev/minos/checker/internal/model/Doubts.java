@@ -87,9 +87,12 @@ public final class Doubts {
         int[] highest = new int[history.keys().size() + 1];
         Arrays.fill(highest, -1);
         BitSet deleted = new BitSet();
-        IntStream.range(0, history.size())
-                .filter(op -> history.f(op).equals(Operation.DELETE))
-                .forEach(op -> deleted.set(history.key(op) + 1));
+        int delete = history.functions().indexOf(Operation.DELETE);
+        for (int op = 0; delete >= 0 && op < history.size(); op++) {
+            if (history.function(op) == delete) {
+                deleted.set(history.key(op) + 1);
+            }
+        }
         Queue<Integer> open = new PriorityQueue<>(Comparator.comparingInt(history::completed));
         for (int op = 0; op < history.size(); op++) {
             long now = number.applyAsLong(op);

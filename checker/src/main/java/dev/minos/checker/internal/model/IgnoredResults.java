@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the results of updates that a built-in model does not use. Their meaning cannot be guessed: 0 may be a previous
@@ -17,7 +18,16 @@ import java.util.Set;
  */
 public final class IgnoredResults {
     private static final Set<String> UPDATES = Set.of(
-            Operation.WRITE, Operation.DELETE, Operation.CAS, "add", "inc", "dec", "enqueue", "acquire", "release");
+            Operation.WRITE,
+            Operation.DELETE,
+            Operation.CAS,
+            "add",
+            "broadcast",
+            "inc",
+            "dec",
+            "enqueue",
+            "acquire",
+            "release");
     private static final Set<String> ACKNOWLEDGEMENTS = Set.of("", "ok", ":ok");
 
     private IgnoredResults() {}
@@ -31,11 +41,16 @@ public final class IgnoredResults {
                     && UPDATES.contains(history.functions().get(f));
         }
         List<String> warnings = new ArrayList<>();
-        for (int op = 0; op < history.size(); op++) {
-            if (sought[history.function(op)]
-                    && hasResult(history, op)
-                    && isIgnored(history.operation(op), configured.base())) {
-                sought[history.function(op)] = false;
+        // By function, the latest result that was examined. Acknowledgements are mostly all the same.
+        int[] examined = new int[sought.length];
+        for (int op = 0, size = history.size(); op < size; op++) {
+            int f = history.function(op);
+            if (!sought[f] || history.result(op) == examined[f] || !hasResult(history, op)) {
+                continue;
+            }
+            examined[f] = history.result(op);
+            if (isIgnored(history.operation(op), configured.base())) {
+                sought[f] = false;
                 warnings.add(warning(history.operation(op), model));
             }
         }
@@ -59,9 +74,13 @@ public final class IgnoredResults {
         }
         // Doubts examines fencing tokens.
         boolean isToken = model instanceof MutexModel && (result instanceof Long || result instanceof Map);
-        return !isToken
-                && !CounterModel.namesRequest(update)
-                && !ACKNOWLEDGEMENTS.contains(String.valueOf(result).toLowerCase(Locale.ROOT));
+        return !isToken && !CounterModel.namesRequest(update) && !isAcknowledgement(result);
+    }
+
+    /** Whether a result says no more than the outcome ok. */
+    public static boolean isAcknowledgement(@Nullable Object result) {
+        return Boolean.TRUE.equals(result)
+                || ACKNOWLEDGEMENTS.contains(String.valueOf(result).toLowerCase(Locale.ROOT));
     }
 
     private static String warning(Operation update, Model<?> model) {

@@ -42,15 +42,18 @@ public final class Functions {
     public static void standardize(HistoryDraft to, String file) throws HistoryFormatException {
         List<String> names = to.functions.all();
         short[] ids = new short[names.size()];
+        boolean renames = false;
         for (int f = 0; f < ids.length; f++) {
             ids[f] = to.functions.id(standard(names.get(f)));
+            renames |= ids[f] != f;
         }
-        boolean renamed = false;
+        if (!renames) {
+            return;
+        }
         for (int row = 0; row < to.size(); row++) {
             short f = to.columns.f.get(row);
             if (ids[f] != f) {
                 to.columns.f.set(row, ids[f]);
-                renamed = true;
                 try {
                     reread(to, row, names.get(f));
                 } catch (IllegalArgumentException e) {
@@ -59,9 +62,7 @@ public final class Functions {
                 }
             }
         }
-        if (renamed) {
-            WriteResults.settle(to);
-        }
+        WriteResults.settle(to);
     }
 
     private static void reread(HistoryDraft to, int row, String name) {

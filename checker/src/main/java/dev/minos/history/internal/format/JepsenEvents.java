@@ -44,6 +44,7 @@ final class JepsenEvents {
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
+    private final WriteResults writeResults = new WriteResults(to);
     private final ReadOptions.Keys keys;
     private final @Nullable TimeUnit timeUnit;
     private final @Nullable KeyFields keyFields;
@@ -158,7 +159,7 @@ final class JepsenEvents {
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
-        WriteResults.settle(to);
+        writeResults.finish();
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -306,6 +307,7 @@ final class JepsenEvents {
                 .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
+            writeResults.add(open);
         } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
             to.unknown(process, error);
         } else if (type.equals("info")) {

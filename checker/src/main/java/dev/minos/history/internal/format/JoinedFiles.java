@@ -33,6 +33,7 @@ final class JoinedFiles {
     private final Set<Long> processes = new HashSet<>();
     private @Nullable Table table;
     private @Nullable Boolean ofRows;
+    private @Nullable Boolean hasNumericTimes;
     private boolean isRenumbered;
     private long lines;
 
@@ -108,6 +109,9 @@ final class JoinedFiles {
                 return;
             }
             JepsenEvents.Raw event = JsonHistoryReader.event(lines, record);
+            if (event.time != null) {
+                requireOneFormOfTime(event.time instanceof Number, line);
+            }
             if (Objects.requireNonNullElse(event.process, 0L) instanceof Long process) {
                 event.process = numbers.computeIfAbsent(process, this::unusedNumber);
             }
@@ -115,6 +119,14 @@ final class JoinedFiles {
         });
         part.parse(mapping, bytes -> {});
         return rows;
+    }
+
+    /** The unit and the origin of a number are unknown, so it cannot be compared with a date. */
+    private void requireOneFormOfTime(boolean isNumeric, long line) {
+        if (hasNumericTimes != null && hasNumericTimes != isNumeric) {
+            throw new BadInput(line, "--join needs times of one form: all numbers, or all ISO 8601");
+        }
+        hasNumericTimes = isNumeric;
     }
 
     private long unusedNumber(long wanted) {

@@ -28,6 +28,7 @@ public final class JsonlReader {
     private final LineSource<JsonLine> lines;
     private final JsonLine parsed = new JsonLine();
     private final HistoryDraft to = new HistoryDraft();
+    private final WriteResults writeResults = new WriteResults(to);
     private final Columns columns = to.columns;
     private final Names types = new Names();
     private final short read = to.read;
@@ -68,7 +69,7 @@ public final class JsonlReader {
                 throw malformed(e);
             }
         }
-        WriteResults.settle(to);
+        writeResults.finish();
         Indexes.repair(to);
         if (keys == ReadOptions.Keys.INDEPENDENT) {
             to.note("--independent has no effect on this format, whose operations have a key field");
@@ -171,6 +172,9 @@ public final class JsonlReader {
             columns.result.set(row, f == to.write && repeats(row) ? columns.argument.get(row) : value(JsonLine.VALUE));
         } else if (type == ok && line.kind(JsonLine.VALUE) != JsonLine.PAIR) {
             Functions.answerCas(to, row, line.object(JsonLine.VALUE));
+        }
+        if (type == ok) {
+            writeResults.add(row);
         }
         if (line.kind(JsonLine.VERSION) == JsonLine.LONG) {
             columns.version.set(row, line.number(JsonLine.VERSION));

@@ -89,6 +89,12 @@ final class OutcomeRules {
         } else if (needsOk && own.equals("ok") && completion.stated().isEmpty()) {
             notOk++;
             return "info";
+        } else if (own.equals("ok") || own.equals("info")) {
+            for (RuleMatcher matcher : completion.matched()) {
+                if (FieldRule.OUTCOMES.contains(matcher.rule.meaning())) {
+                    matcher.countUnused(completion.f());
+                }
+            }
         }
         return own;
     }

@@ -16,6 +16,7 @@ final class RuleMatcher {
     private final @Nullable Column column;
 
     private final WordCounts unknownWords = new WordCounts();
+    private final WordCounts otherFunctions = new WordCounts();
     private boolean hasMatched;
     private boolean wasFalse;
     private int weakened;
@@ -61,6 +62,14 @@ final class RuleMatcher {
         weakened++;
     }
 
+    /** Counts a match that had no effect, because the rule's outcome is not one of this function. */
+    void countUnused(String f) {
+        // Records of every function may have an empty field, a false flag or a default value.
+        if (!rule.holds(null) && column != Column.VALUE && column != Column.RESULT) {
+            otherFunctions.add(f);
+        }
+    }
+
     /** A doubt is a reason to distrust a pass. Refuses a flag whose word for false is unknown. */
     void report(Consumer<String> notes, Consumer<String> doubts) {
         String subject = "the rule " + rule;
@@ -76,6 +85,10 @@ final class RuleMatcher {
             // In a field of outcomes, the word that a misspelled rule misses is refused.
             (unknownWords.isEmpty() || column == Column.OUTCOME || column == Column.END ? notes : doubts)
                     .accept(sentence);
+        }
+        if (!otherFunctions.isEmpty()) {
+            doubts.accept(subject + " also matches " + otherFunctions
+                    + ", to which it does not apply, so the check ignores that answer");
         }
         if (weakened > 0 && column != Column.END && rule.namedOutcome() != Outcome.INFO) {
             doubts.accept(subject + " makes operations indeterminate that report no error: " + weakened

@@ -6,6 +6,7 @@ import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.IntColumn;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -17,33 +18,51 @@ import java.util.stream.IntStream;
 final class WriteResults {
     private final HistoryDraft to;
     private final Columns columns;
+    private final BitSet echoes = new BitSet();
+    private boolean allWritesEcho = true;
+    private boolean hasOtherResults;
 
-    private WriteResults(HistoryDraft to) {
+    WriteResults(HistoryDraft to) {
         this.to = to;
         columns = to.columns;
     }
 
-    /** Call it after the last event. */
-    static void settle(HistoryDraft to) {
-        WriteResults results = new WriteResults(to);
-        results.splitVersions();
-        results.dropEchoes();
+    /** Takes an ok completion. An echo is dropped at once, so that an ordinary history needs no second pass. */
+    void add(int row) {
+        if (!to.storesArgument(row)) {
+            return;
+        }
+        boolean isWrite = columns.f.get(row) == to.write;
+        int result = columns.result.get(row);
+        if (isWrite && result == columns.argument.get(row)) {
+            echoes.set(row);
+            columns.result.set(row, Values.NULL);
+        } else {
+            allWritesEcho &= !isWrite;
+            hasOtherResults |= result != Values.NULL;
+        }
     }
 
-    /** A single write that returns its argument may have replaced an equal value. */
-    private void dropEchoes() {
-        for (int row = 0; row < columns.size; row++) {
-            if (columns.f.get(row) == to.write
-                    && columns.outcome.get(row) == Outcome.OK.ordinal()
-                    && columns.result.get(row) != columns.argument.get(row)) {
-                return;
+    /** Call it after the last event. */
+    void finish() {
+        if (!allWritesEcho) {
+            // A write that returned its argument may have replaced an equal value.
+            echoes.stream().forEach(row -> columns.result.set(row, columns.argument.get(row)));
+        }
+        if (hasOtherResults) {
+            splitVersions();
+        }
+    }
+
+    /** The same for a complete history whose functions were renamed. */
+    static void settle(HistoryDraft to) {
+        WriteResults results = new WriteResults(to);
+        for (int row = 0; row < to.size(); row++) {
+            if (to.columns.outcome.get(row) == Outcome.OK.ordinal()) {
+                results.add(row);
             }
         }
-        for (int row = 0; row < columns.size; row++) {
-            if (columns.f.get(row) == to.write) {
-                columns.result.set(row, Values.NULL);
-            }
-        }
+        results.finish();
     }
 
     private void splitVersions() {

@@ -108,7 +108,8 @@ record ModelJudge(
                 .check(model, history, format, models.initial(), asked.options().timeout());
         CheckResult check = checked(found);
         ModeResult result = result(null, found, check, null, System.nanoTime() - start);
-        JudgedMode only = withEvidence(new JudgedMode(result, check, null, found.vacuous(), found.hints()), history);
+        JudgedMode only =
+                withEvidence(new JudgedMode(result, check, null, found.vacuous(), found.hints()), history, model);
         List<String> notes = new ArrayList<>(found.notes());
         Recognition bank = models.name() == null && model.equals("bank") ? Recognition.ofBank(history, models) : null;
         if (bank != null) {
@@ -180,15 +181,18 @@ record ModelJudge(
         CheckResult check = checked(found);
         Expectation expected = run == null || named == null || maxStaleness != null ? null : run.expectation(named);
         ModeResult result = Judge.measured(result(named, found, check, expected, verdict.nanos()), null, measures);
-        return withEvidence(new JudgedMode(result, check, invariant ? null : history, vacuous, hints), history);
+        return withEvidence(
+                new JudgedMode(result, check, invariant ? null : history, vacuous, hints),
+                history,
+                fitting.model().name());
     }
 
-    private JudgedMode withEvidence(JudgedMode mode, History history) {
+    private JudgedMode withEvidence(JudgedMode mode, History history, String model) {
         CheckResult check = mode.check();
         if (check.validity() != Validity.VALID) {
             return mode;
         }
-        Evidence evidence = Evidence.of(history, asked.models().nilRead());
+        Evidence evidence = Evidence.of(history, model, asked.models().nilRead());
         if (!mode.vacuous()) {
             for (String warning : evidence.warnings()) {
                 check = check.withWarning(warning);

@@ -1,7 +1,9 @@
 package dev.minos.checker.txn.internal.observe;
 
+import dev.minos.checker.internal.model.IgnoredResults;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,6 +28,23 @@ public final class Caveats {
                         quoted(history, history.argument(rows[0]), change),
                         quoted(history, history.result(rows[0]), change),
                         rows.length == 1 ? "" : " (the first of " + rows.length + " such transactions)");
+    }
+
+    /** Null unless a transaction named write returned neither steps nor an acknowledgement. Any other is refused for that. */
+    public static @Nullable String ignoredResult(History history) {
+        int write = history.functions().indexOf(Operation.WRITE);
+        for (int row = 0; row < history.size(); row++) {
+            if (history.function(row) != write || Steps.hasResult(history, row)) {
+                continue;
+            }
+            Object result = history.values().get(history.result(row));
+            if (result != null && !IgnoredResults.isAcknowledgement(result) && Steps.of(history, row) != null) {
+                return "the check ignores a result that is no list of steps and takes the transaction as committed, but "
+                        + Names.transaction(history, row) + " returned " + Phrases.shortened(Phrases.value(result))
+                        + "; record an aborted transaction as fail";
+            }
+        }
+        return null;
     }
 
     /** Steps that are too long to quote are cut down to the one that changed. */
