@@ -34,7 +34,7 @@ class CheckModelsTest {
     private String output = "";
 
     /** Every operation stores its argument and returns the previous value. */
-    static final class Swap implements Model<String> {
+    static class Swap implements Model<String> {
         @Override
         public String name() {
             return "swap";
@@ -50,6 +50,20 @@ class CheckModelsTest {
             boolean fits = operation.outcome() == Outcome.INFO || value.equals(String.valueOf(operation.result()));
             return fits ? String.valueOf(operation.argument()) : null;
         }
+    }
+
+    static final class Broken extends Swap {
+        @Override
+        public String step(String value, Operation operation) {
+            throw new IllegalStateException("broken");
+        }
+    }
+
+    @Test
+    void anExceptionOfAModelClassIsNotBlamedOnTheChecker() throws IOException {
+        history("0 put 7 ok nil");
+        check(2, "--model", Broken.class.getName());
+        assertSays("your own model failed: java.lang.IllegalStateException: broken");
     }
 
     @Test

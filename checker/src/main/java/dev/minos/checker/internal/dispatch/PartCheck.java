@@ -9,6 +9,7 @@ import dev.minos.checker.Workers;
 import dev.minos.checker.internal.budget.Cutoff;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.time.Duration;
@@ -133,8 +134,10 @@ public final class PartCheck {
                 return unknown(part, start, Finding.unknown(Limit.STACK));
             } catch (Throwable wrong) {
                 decider = null;
-                return unknown(
-                        part, start, Finding.unknown("the checker is wrong (please report this history): " + wrong));
+                String blame = ConfiguredModel.of(options.model()).isBuiltIn()
+                        ? "the checker is wrong (please report this history): "
+                        : "the check with your own model failed: ";
+                return unknown(part, start, Finding.unknown(blame + wrong));
             }
         }
     }
