@@ -136,6 +136,8 @@ public final class BridgeFabric implements Fabric {
     private static String run(List<String> prefix, String command) throws IOException {
         List<String> words = new ArrayList<>(prefix);
         words.addAll(List.of(command.split(" ", -1)));
+        // The PATH of a user other than root lacks /usr/sbin.
+        Tools.find(words.get(prefix.size())).ifPresent(program -> words.set(prefix.size(), program.toString()));
         return Tools.run(words);
     }
 }
