@@ -110,6 +110,7 @@ class CheckSpellingProperties {
             f,value,output,start,end;broadcast,1,false,1,2;read,,[1],3,4 | -- | ^0.*warning.*returned false
             f,value,start,end,code;put,a,1,2,200;put,b,3,4,409;get,b,5,6,200 | --field mismatch=code:409 | ^0.*warning.*also matches 'write'
             f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^0.*warning.*also matches 'delete'
+            f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6, | -- | ^0.*warning.*STORED
             f,value,start,end,found;get,,1,2,false;put,a,3,4,false;get,a,5,6,true | --field absent=found:false | ^0(?!.*warning)
             {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read','time':'2026-01-01T00:00:00Z'} | --join | ^65.*part1:1.*one form
             """)

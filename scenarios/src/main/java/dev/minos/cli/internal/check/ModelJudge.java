@@ -197,6 +197,11 @@ record ModelJudge(
             for (String warning : evidence.warnings()) {
                 check = check.withWarning(warning);
             }
+            if (run == null && HistoryJudge.isHomeMade(format)) {
+                for (String warning : IgnoredFailures.ofUnexplainedWrites(history)) {
+                    check = check.withWarning(warning);
+                }
+            }
             if (evidence.discarded() > 0 && HistoryJudge.isHomeMade(format)) {
                 check = check.withWarning("--nil-read any leaves out " + CheckText.count(evidence.discarded(), "read")
                         + " of nil, which can hide a lost key");

@@ -30,6 +30,10 @@ public final class IgnoredFailures {
     private static final Pattern DIFFERENT = Pattern.compile("(?i)mismatch|precondition|(cas|compare).?fail");
     private static final Pattern FAULT = Pattern.compile(
             "(?i)time|deadline|conn|socket|network|closed|down|refused|unavail|unreach|leader|quorum|^HTTP 5");
+    /** A single word that does not say that something went wrong, or an HTTP status of success. */
+    private static final Pattern RESPONSE =
+            Pattern.compile("(?i)(?!.*(err|exception|fail|unknown|eof|reset|crash|true))[a-z_]{1,20}|2\\d\\d");
+
     /** A rule would take these errors for flags, or spell them differently. */
     private static final String NO_PLAIN_TEXT = "true|false|\\s*|[\\[{](?!:).*";
 
@@ -47,6 +51,22 @@ public final class IgnoredFailures {
         return count == 0
                 ? List.of()
                 : List.of("reads that failed without a timeout or a connection error are ignored: " + count);
+    }
+
+    /** A warning for a pass, if the error of an indeterminate write may be a response such as {@code STORED}. */
+    public static List<String> ofUnexplainedWrites(History history) {
+        for (int op = 0, size = history.size(); op < size; op++) {
+            String error = history.outcome(op) == Outcome.INFO ? history.error(op) : null;
+            if (error != null
+                    && history.f(op).equals(Operation.WRITE)
+                    && RESPONSE.matcher(error).matches()
+                    && !FAULT.matcher(error).find()) {
+                return List.of(
+                        "writes with the error " + error
+                                + " count as indeterminate. If it acknowledges them, the check can miss a stale read; see --field");
+            }
+        }
+        return List.of();
     }
 
     private static boolean isUnexplainedRead(History history, int op) {
