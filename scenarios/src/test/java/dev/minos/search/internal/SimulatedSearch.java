@@ -63,7 +63,7 @@ final class SimulatedSearch {
                         events,
                         CrashRecord.read(directory),
                         gap,
-                        null,
+                        List.of(),
                         List.of(),
                         new Entry.Time(0, Map.of(), 0)));
         return new Ran(next, result.took().toMillis());

@@ -198,7 +198,7 @@ public final class FaultTimeline {
         return all;
     }
 
-    /** Faults that found nobody to hit, met nothing while they were in force, or were no graceful stop, a sentence each. */
+    /** Faults that found no target, met nothing while they were active, or were no graceful stop, a sentence each. */
     public synchronized List<String> skipped() {
         return List.copyOf(skipped);
     }

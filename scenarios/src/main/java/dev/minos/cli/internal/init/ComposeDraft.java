@@ -20,7 +20,7 @@ public final class ComposeDraft {
     /** A top-level key about starting nodes, with the comments before it. */
     private static final String LAUNCH =
             "(?m)^(?:#.*\n)*(?:nodes|path|user|files|init|processes|program|requires|network"
-                    + "|environment|first|others|again|options|election-timeout|command|join):.*\n(?:\n* .*\n)*+";
+                    + "|environment|first|others|again|options|election-timeout|command|join|stop):.*\n(?:\n* .*\n)*+";
 
     private ComposeDraft() {}
 
