@@ -63,7 +63,7 @@ final class NondeterministicModelProperties {
     void theVerdictIsThatOfBruteForce(@ForAll long seed) {
         Random random = new Random(seed);
         Automaton model = new Automaton(IntStream.range(0, 4 * STATES)
-                .mapToObj(edge -> random.nextInt(1 << STATES) & random.nextInt(1 << STATES))
+                .mapToObj(edge -> random.ints(2, 0, 1 << STATES).reduce(-1, (both, set) -> both & set))
                 .toList());
         History history = history(random, 2 + random.nextInt(7));
         List<Operation> all =
