@@ -43,11 +43,12 @@ class ProbesIT {
         Inside.run(WithAndWithoutProbes.class, seed);
     }
 
+    /** The kernel decides how many read requests a call needs, so their counts are compared only around each probe. */
     public static final class WithAndWithoutProbes implements Inside.Body {
         private static final List<String> FILES = List.of("a", "b", "c");
         private static final List<DiskTrouble> TROUBLES = List.of(
                 DiskTrouble.parse("disk-error", List.of("read")),
-                DiskTrouble.parse("disk-error", List.of("30%")),
+                DiskTrouble.parse("disk-error", List.of("write", "30%")),
                 DiskTrouble.parse("disk-error", List.of("fsync", "a", "50%")),
                 new DiskTrouble.Full(),
                 new DiskTrouble.SlowFsync(Duration.ofMillis(1)));
@@ -71,25 +72,35 @@ class ProbesIT {
                     disk.impose(trouble);
                     for (int i = 0; i < 12; i++) {
                         if (probes && i % 4 == 0) {
+                            String before = counts(disk, trouble);
                             disk.look();
+                            assertEquals(before, counts(disk, trouble));
                         }
                         seen.add(call(node.data().resolve(FILES.get(random.nextInt(FILES.size()))), random));
                     }
                     seen.add("" + (round % 2 == 0 ? disk.powerFailure() : disk.tornPowerFailure(round)));
+                    String before = counts(disk, trouble);
                     assertTrue(!probes || disk.showsOnlyWhatIsDurable());
+                    assertEquals(before, counts(disk, trouble));
                     disk.lift(trouble);
                     assertNothingIsCached(disk);
-                    seen.add(trouble.line() + " hit " + disk.met(trouble));
+                    if (!trouble.equals(TROUBLES.get(0))) {
+                        seen.add(trouble.line() + " hit " + disk.met(trouble));
+                    }
                 }
                 for (String name : FILES) {
                     Path file = node.data().resolve(name);
                     seen.add(Files.exists(file) ? Files.readString(file) : "absent");
                 }
                 assertACachedFileMeetsAReadError(disk);
-                seen.add(disk.counters());
+                seen.add(disk.counters().replaceAll("[0-9]+ (reads|failed with EIO)", ""));
                 seen.add(disk.steps().listen(null).toString());
             }
             return seen;
+        }
+
+        private static String counts(VolatileDisk disk, DiskTrouble trouble) {
+            return disk.counters() + "; hit " + disk.met(trouble);
         }
 
         /** A file that is opened under a read error loses its cached pages, so the error is imposed afterwards. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class Troubles {
     private final List<DiskTrouble> inForce = new ArrayList<>();
     private final Random random;
+    /** The kernel repeats a read after it evicts a page, which must not change which writes and fsyncs fail. */
+    private final Random readRandom;
     /** Probes draw separately, so that they do not change which of the node's requests fail. */
     private final Random probeRandom;
 
@@ -28,6 +30,7 @@ public final class Troubles {
 
     public Troubles(long seed) {
         random = new Random(seed);
+        readRandom = new Random(Long.reverse(seed) + 1);
         probeRandom = new Random(~seed);
     }
 
@@ -58,11 +61,12 @@ public final class Troubles {
      * the file that every trouble applies to.
      */
     boolean fails(DiskTrouble.Operation operation, @Nullable String path) {
+        Random ofNode = operation == DiskTrouble.Operation.READ ? readRandom : random;
         boolean fails = false;
         for (DiskTrouble trouble : inForce) {
             if (trouble instanceof DiskTrouble.Faulty error
                     && error.strikes(operation, path)
-                    && (path == null ? probeRandom : random).nextInt(100) < error.percent()) {
+                    && (path == null ? probeRandom : ofNode).nextInt(100) < error.percent()) {
                 fails = true;
                 isMetBy(trouble, path == null);
             }
