@@ -4,9 +4,10 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from results import Result, is_the_bug, judge, judged_again, outcome, table, upgraded
-from stores import Problem, Store, read_rows
+from stores import Problem, Row, Store, read_rows
 
 ROWS = read_rows()
 ETCD = ROWS["etcd-14370"]
@@ -15,6 +16,13 @@ CONTROL = ETCD.control
 LOSS: Result = {"key": "lost-writes", "description": "writes are lost", "seconds": 40, "nodes": 1, "logged": False,
                 "faults": ["1s +1s unsync-drop all"]}
 CRASH = LOSS | {"key": "exit/2", "description": "a node exits"}
+
+
+def with_one_set_aside() -> dict[str, Row]:
+    header = "[published.rocksdb-6949]"
+    text = Path(__file__).with_name("rows.toml").read_text().replace(header, header + "\nset-aside = true")
+    with mock.patch.object(Path, "read_text", return_value=text):
+        return read_rows()
 
 
 def searched(store: Store, *findings: Result, **changes: int) -> Result:
@@ -102,14 +110,14 @@ class ResultsTest(unittest.TestCase):
         self.assertEqual("1 of 1", self.score(found, blind, searched(CONTROL)))
 
     def test_a_row_that_was_not_searched_is_no_miss(self) -> None:
-        text = table([ETCD, ROWS["redis-10737"]], [searched(ETCD.subject, LOSS), searched(CONTROL)])
+        text = table([ETCD, with_one_set_aside()["rocksdb-6949"]], [searched(ETCD.subject, LOSS), searched(CONTROL)])
         self.assertIn("| not searched (set aside) |", text)
         self.assertEqual("1 of 1 published bugs were found, and not in their controls. "
                          "The search is not measured for 1 more.", text.splitlines()[-1])
 
     def test_a_row_is_not_set_aside_because_it_is_like_one_that_is(self) -> None:
-        self.assertIn("set-aside", ROWS["rocksdb-6949"].subject.keys)
-        self.assertNotIn("set-aside", ROWS["rocksdb-6288"].subject.keys)
+        self.assertIn("set-aside", with_one_set_aside()["rocksdb-6949"].subject.keys)
+        self.assertNotIn("set-aside", with_one_set_aside()["rocksdb-6288"].subject.keys)
 
     def test_every_scenario_belongs_to_a_row_with_a_control(self) -> None:
         names = {file.stem for file in Path(__file__).with_name("scenarios").iterdir()}
