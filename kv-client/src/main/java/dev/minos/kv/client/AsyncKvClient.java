@@ -1,11 +1,11 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
+import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
 import dev.minos.kv.client.internal.call.Lanes;
 import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AsyncKvClient {
     private final Settings settings;
-    private final HttpClient http;
+    private final Connections http;
     private final Endpoints endpoints;
     private final Lanes lanes = new Lanes();
     private final Leases leases;
 
-    AsyncKvClient(Settings settings, HttpClient http) {
+    AsyncKvClient(Settings settings, Connections http) {
         this.settings = settings;
         this.http = http;
         this.endpoints = new Endpoints(settings.endpoints());
@@ -243,7 +243,7 @@ public final class AsyncKvClient {
                 : request.header("Last-Event-ID", cursor).build();
     }
 
-    HttpClient http() {
+    Connections http() {
         return http;
     }
 

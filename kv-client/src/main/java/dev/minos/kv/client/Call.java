@@ -1,11 +1,11 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -21,8 +21,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +39,7 @@ final class Call {
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
-    private final HttpClient http;
+    private final Connections http;
     private final Endpoints endpoints;
     private final Duration attempt;
     private final Need need;
@@ -84,7 +82,7 @@ final class Call {
         }
     }
 
-    Call(HttpClient http, Endpoints endpoints, Duration attempt, Duration deadline, Need need) {
+    Call(Connections http, Endpoints endpoints, Duration attempt, Duration deadline, Need need) {
         this.http = http;
         this.endpoints = endpoints;
         this.attempt = attempt;
@@ -94,9 +92,8 @@ final class Call {
     }
 
     /** The client's own threads, later: those that an application shares may all be busy with its work. */
-    static Executor after(HttpClient http, Duration pause) {
-        return CompletableFuture.delayedExecutor(
-                pause.toNanos(), TimeUnit.NANOSECONDS, http.executor().orElseThrow());
+    static Executor after(Connections http, Duration pause) {
+        return CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, http.executor());
     }
 
     /** Fails with a {@link KvException} only. */
@@ -195,12 +192,7 @@ final class Call {
     private void unanswered(URI origin, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        boolean sent = !(cause instanceof ConnectException
-                || cause instanceof HttpConnectTimeoutException
-                || cause instanceof UnresolvedAddressException
-                || cause instanceof SSLHandshakeException
-                || cause instanceof SSLPeerUnverifiedException);
-        mayHaveHappened |= sent;
+        mayHaveHappened |= !Connections.isUnsent(cause);
         lastTrouble = origin + ": " + trouble(cause);
         if (cause instanceof SSLException
                 && !isCut(cause)

@@ -66,7 +66,7 @@ public final class Cluster {
                         return Optional.empty();
                     }
                 },
-                client.http().executor().orElseThrow());
+                client.http().executor());
     }
 
     private ClusterStatus statusAt(URI origin) throws IOException {
@@ -130,11 +130,11 @@ public final class Cluster {
                     node.get(),
                     response.body(),
                     client.settings().deadline(),
-                    client.http().executor().orElseThrow());
+                    client.http().executor());
         }
         try (InputStream body = response.body()) {
             Answer answer = await(CompletableFuture.supplyAsync(
-                    () -> errorOf(response, body), client.http().executor().orElseThrow()));
+                    () -> errorOf(response, body), client.http().executor()));
             if (answer.error().equals("no_such_path")) {
                 throw new IOException("it runs an older build without backups");
             }

@@ -1,10 +1,9 @@
 package dev.minos.kv.client;
 
+import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
-import dev.minos.kv.client.internal.call.NoTls;
 import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -17,7 +16,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>Nodes.</b> It is given one or more nodes, sends requests to the leader, and fails over when a node does not
- * respond. It discovers further nodes from the responses.
+ * respond. It tries every address of a host name, and discovers further nodes from the responses.
  *
  * <p><b>Retries.</b> A call is retried until its deadline. That is safe: a read changes nothing, and every write has an
  * idempotency key, by which the cluster executes it once, however often it arrives and wherever.
@@ -58,19 +56,10 @@ public final class KvClient implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        HttpClient.Builder http = HttpClient.newBuilder()
-                .executor(threads)
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(builder.connectTimeout);
-        if (builder.tls != null) {
-            http.sslContext(builder.tls);
-        } else if (builder.endpoints.stream().allMatch(node -> node.getScheme().equals("http"))) {
-            http.sslContext(NoTls.context()).sslParameters(new SSLParameters());
-        }
+        Connections http = new Connections(builder.endpoints, builder.tls, builder.connectTimeout, threads);
         Settings settings =
                 new Settings(builder.endpoints, builder.token, builder.level, builder.deadline, builder.attemptTimeout);
-        this.async = new AsyncKvClient(settings, http.build());
+        this.async = new AsyncKvClient(settings, http);
     }
 
     /**

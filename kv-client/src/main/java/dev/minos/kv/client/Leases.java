@@ -44,8 +44,7 @@ final class Leases {
 
     private CompletableFuture<Renewal> hold(
             Duration ttl, Renewal.Requests requests, ScheduledExecutorService renewing, Lease.Moment began) {
-        Renewal renewal =
-                new Renewal(ttl, requests, renewing, client.http().executor().orElseThrow(), held::remove);
+        Renewal renewal = new Renewal(ttl, requests, renewing, client.http().executor(), held::remove);
         // The answer may have come after the time was over, and another may hold the key by now.
         if (began.isOver(ttl)) {
             return givenBack(renewal, "the lease expired before the response arrived");

@@ -10,16 +10,29 @@ import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The TLS context of a client whose nodes all speak plain HTTP. The JDK's client insists on a context, and the default one
- * loads every trusted certificate, which takes longer than a command's request.
- */
-public final class NoTls extends SSLContextSpi {
-    private NoTls() {}
+/** TLS contexts for the JDK's HTTP client, with only the operations that it uses. */
+final class ClientTls extends SSLContextSpi {
+    private final @Nullable SSLContext real;
+    private final String name;
 
-    public static SSLContext context() {
-        return new SSLContext(new NoTls(), null, "none") {};
+    private ClientTls(@Nullable SSLContext real, String name) {
+        this.real = real;
+        this.name = name;
+    }
+
+    /**
+     * For plain HTTP. The JDK's client insists on a context, and the default one loads every trusted certificate, which
+     * takes longer than a command's request.
+     */
+    static SSLContext none() {
+        return new SSLContext(new ClientTls(null, ""), null, "none") {};
+    }
+
+    /** Verifies certificates against this name, whichever address a request goes to. */
+    static SSLContext verifying(String name, SSLContext real) {
+        return new SSLContext(new ClientTls(real, name), real.getProvider(), real.getProtocol()) {};
     }
 
     @Override
@@ -44,7 +57,10 @@ public final class NoTls extends SSLContextSpi {
 
     @Override
     protected SSLEngine engineCreateSSLEngine(String host, int port) {
-        throw unused();
+        if (real == null) {
+            throw unused();
+        }
+        return real.createSSLEngine(name, port);
     }
 
     @Override
@@ -60,7 +76,7 @@ public final class NoTls extends SSLContextSpi {
     /** The client of Java 27 reads the parameters when it is built. */
     @Override
     protected SSLParameters engineGetDefaultSSLParameters() {
-        return new SSLParameters(new String[0], new String[0]);
+        return real == null ? new SSLParameters(new String[0], new String[0]) : real.getDefaultSSLParameters();
     }
 
     @Override
@@ -69,6 +85,6 @@ public final class NoTls extends SSLContextSpi {
     }
 
     private static IllegalStateException unused() {
-        return new IllegalStateException("this client has no https endpoint");
+        return new IllegalStateException("this TLS context serves only the https endpoints of an HTTP client");
     }
 }
