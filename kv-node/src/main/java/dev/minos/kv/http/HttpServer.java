@@ -75,7 +75,7 @@ public final class HttpServer implements AutoCloseable {
         this.handler = new StoppableHandler(this::route);
         Tls tls = settings.tls();
         this.origins = new Origins(tls == null ? "http" : "https");
-        this.metrics = new Metrics(tls == null ? null : tls.expiry());
+        this.metrics = new Metrics(tls == null ? null : tls.expiry(), settings.tokens());
         // Last: requests arrive from here on.
         this.listener = Listener.start(
                 settings.address(), tls == null ? null : tls.server(), new HttpContinueReadHandler(handler));

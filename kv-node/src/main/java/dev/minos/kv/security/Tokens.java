@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The tokens a node accepts. Thread-safe; a background thread checks once a second whether the file has changed, so a
- * token is revoked by removing its line. A file that cannot be read any more leaves the tokens as they were.
+ * token is revoked by removing its line. A file that cannot be read any more leaves the tokens as they were, and
+ * is tried again every second.
  */
 public final class Tokens implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Tokens.class);
@@ -37,6 +39,8 @@ public final class Tokens implements AutoCloseable {
     private volatile Runnable changed = () -> {};
     private volatile List<String> secrets;
     private List<TokenFile.Line> clients;
+    private volatile @Nullable String clientsFailure;
+    private volatile @Nullable String secretsFailure;
     private String seen;
     private String before;
 
@@ -89,19 +93,30 @@ public final class Tokens implements AutoCloseable {
         changed = listener;
     }
 
-    private void look() {
+    /** Whether the last reload of either file failed, so that a revoked token may still be accepted. */
+    public boolean isStale() {
+        return clientsFailure != null || secretsFailure != null;
+    }
+
+    /** Runs once a second. */
+    synchronized void look() {
         String now = version();
         boolean isAtRest = now.equals(before);
+        boolean hasChanged = !now.equals(seen);
         before = now;
         // A file that is just being written lacks tokens.
-        if (now.equals(seen) || !isAtRest) {
+        if (!isAtRest || !(hasChanged || isStale())) {
             return;
         }
         seen = now;
         // Separately, so that a mistake in one file does not keep a revoked token of the other valid.
-        boolean hasClients = reload(() -> clients = TokenFile.read(file));
-        boolean hasSecrets = reload(() -> secrets = nodeTokens.get());
-        if (hasClients && hasSecrets) {
+        if (hasChanged || clientsFailure != null) {
+            clientsFailure = reload(() -> clients = TokenFile.read(file), hasChanged ? null : clientsFailure);
+        }
+        if (hasChanged || secretsFailure != null) {
+            secretsFailure = reload(() -> secrets = nodeTokens.get(), hasChanged ? null : secretsFailure);
+        }
+        if (!isStale()) {
             log.atInfo()
                     .addKeyValue("file", file)
                     .addKeyValue("tokens", lines.size())
@@ -109,17 +124,21 @@ public final class Tokens implements AutoCloseable {
         }
     }
 
-    private boolean reload(Runnable read) {
+    /** Returns the reason of a failure, and logs it unless that has been done. */
+    private @Nullable String reload(Runnable read, @Nullable String logged) {
         try {
             read.run();
             lines = accepted();
             changed.run();
-            return true;
+            return null;
         } catch (RuntimeException e) {
-            log.atError()
-                    .addKeyValue("reason", e.getMessage())
-                    .log("could not reload the tokens; keeping the previous ones");
-            return false;
+            String reason = String.valueOf(e.getMessage());
+            if (!reason.equals(logged)) {
+                log.atError()
+                        .addKeyValue("reason", reason)
+                        .log("could not reload the tokens; keeping the previous ones");
+            }
+            return reason;
         }
     }
 
@@ -130,7 +149,10 @@ public final class Tokens implements AutoCloseable {
     private static String version(Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey();
+            // Replacing a hash keeps the size, and tools such as 'cp -p' can keep the time. A pipe can be read only
+            // once.
+            int content = attributes.isRegularFile() ? Arrays.hashCode(Files.readAllBytes(file)) : 0;
+            return attributes.lastModifiedTime() + " " + content + " " + attributes.fileKey();
         } catch (IOException e) {
             return "unreadable";
         }

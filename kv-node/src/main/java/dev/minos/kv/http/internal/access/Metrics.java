@@ -7,6 +7,7 @@ import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.metrics.RaftGauges;
 import dev.minos.kv.raft.NodeStatus;
+import dev.minos.kv.security.Tokens;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
@@ -37,10 +38,12 @@ public final class Metrics {
             .build();
 
     private final @Nullable Instant certificateExpiry;
+    private final @Nullable Tokens tokens;
 
     /** @param certificateExpiry when the node's certificate ceases to be valid; null without TLS */
-    public Metrics(@Nullable Instant certificateExpiry) {
+    public Metrics(@Nullable Instant certificateExpiry, @Nullable Tokens tokens) {
         this.certificateExpiry = certificateExpiry;
+        this.tokens = tokens;
     }
 
     /** Looks at a request until it is answered. */
@@ -81,8 +84,14 @@ public final class Metrics {
         if (certificateExpiry != null) {
             all.add(RaftGauges.single(
                     "minos_certificate_expiry_timestamp_seconds",
-                    "Expiry of the node's certificate, in Unix time.",
+                    "Earliest expiry of the node's certificate and its issuers, in Unix time.",
                     certificateExpiry.getEpochSecond()));
+        }
+        if (tokens != null) {
+            all.add(RaftGauges.single(
+                    "minos_tokens_reload_failed",
+                    "1 while a token file cannot be reloaded, so that its previous tokens stay valid.",
+                    tokens.isStale() ? 1 : 0));
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {

@@ -38,7 +38,7 @@ final class MetricsTest {
             new NodeStatus("n1", "follower", null, 7, 5, 5, 5, false, List.of(), List.of());
 
     private static String text(NodeStatus... groups) {
-        return new String(new Metrics(null).text(List.of(groups)), UTF_8);
+        return new String(new Metrics(null, null).text(List.of(groups)), UTF_8);
     }
 
     private static void assertHas(String text, String... lines) {
@@ -81,7 +81,7 @@ final class MetricsTest {
 
     @Test
     void aNodeWithTlsTellsWhenItsCertificateEnds() {
-        byte[] text = new Metrics(Instant.parse("2027-01-01T00:00:00Z")).text(List.of(LEADER));
+        byte[] text = new Metrics(Instant.parse("2027-01-01T00:00:00Z"), null).text(List.of(LEADER));
         assertHas(new String(text, UTF_8), "minos_certificate_expiry_timestamp_seconds 1.7987616E9");
         assertFalse(text(LEADER).contains("certificate"));
     }

@@ -28,7 +28,15 @@ final class OpenApiTest {
         return Stream.concat(
                         Routes.early(null).stream(),
                         Routes.serving(
-                                null, null, Limits.DEFAULT, null, new Metrics(null), null, null, null, Runnable::run)
+                                null,
+                                null,
+                                Limits.DEFAULT,
+                                null,
+                                new Metrics(null, null),
+                                null,
+                                null,
+                                null,
+                                Runnable::run)
                                 .stream())
                 .toList();
     }
