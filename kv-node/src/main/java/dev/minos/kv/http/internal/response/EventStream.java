@@ -47,6 +47,8 @@ public final class EventStream {
     public EventStream(HttpServerExchange exchange) {
         this.exchange = exchange;
         exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, TYPE);
+        // nginx would hold events back until its buffer is full.
+        exchange.getResponseHeaders().put(new HttpString("X-Accel-Buffering"), "no");
         exchange.setPersistent(false);
         this.transfer = new Transfer(exchange);
         exchange.addExchangeCompleteListener((over, next) -> {
