@@ -128,6 +128,12 @@ public final class KvNode implements AutoCloseable {
             } catch (IllegalArgumentException e) {
                 throw new StartException(ExitCode.DATA, String.valueOf(e.getMessage()), e);
             }
+            String unfit =
+                    config.security().checkCertificate(InstantSource.system().instant());
+            boolean hasOthers = config.peers().size() > 1 || !config.join().isEmpty();
+            if (!data.hasBeenUp() && hasOthers && self.part() != Peer.Part.LISTENER) {
+                refuseCertificate(unfit);
+            }
             Identities identities = new Identities(data.identities());
             identities.record(self.id(), data.incarnation());
             ClusterIdentity cluster = new ClusterIdentity(
@@ -154,6 +160,7 @@ public final class KvNode implements AutoCloseable {
             if (data.hasBeenUp() || (data.backup() != null && data.cluster() == null)) {
                 RaftNode.requireData(settings);
             }
+            DataDirectory.createPrivate(data.raft());
             boolean isFounder = data.isFoundedBy(ids(config.peers()));
             RaftNode started = RaftNode.start(
                     settings,
@@ -166,6 +173,10 @@ public final class KvNode implements AutoCloseable {
                     cluster);
             raft = started;
             data.markUp();
+            // After the first start, only the log tells who the members are.
+            if (!started.isAlone() && !isLearner(self)) {
+                refuseCertificate(unfit);
+            }
             change.detect(started);
             listening.serve(started);
             first.keepTelling(this::reachable);
@@ -178,6 +189,21 @@ public final class KvNode implements AutoCloseable {
                     .addKeyValue("data", config.data())
                     .log("started");
             return new KvNode(config, this, peers, started, listening);
+        }
+
+        /** Only a voter among other members opens Raft connections. As a follower, it could look healthy without them. */
+        private static void refuseCertificate(@Nullable String problem) throws StartException {
+            if (problem != null) {
+                throw new StartException(ExitCode.DATA, problem, new IllegalArgumentException(problem));
+            }
+        }
+
+        private boolean isLearner(Peer self) {
+            return members().stream()
+                    .filter(member -> member.id().equals(self.id()))
+                    .findFirst()
+                    .map(member -> member.role().equals("listener"))
+                    .orElse(self.part() == Peer.Part.LISTENER);
         }
 
         private void introduce(Introduction first, ClusterAdmission admission, NodeConfig config)

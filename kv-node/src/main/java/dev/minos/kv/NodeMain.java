@@ -18,6 +18,7 @@ import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.store.StoreLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -243,7 +244,8 @@ public final class NodeMain implements Callable<Integer> {
             line.setDefaultValueProvider(file).setParameterExceptionHandler((e, rest) -> {
                 String blame = file.blame(String.valueOf(e.getMessage()), arguments);
                 e.getCommandLine().getErr().println(blame == null ? e.getMessage() : blame);
-                return (blame == null ? ExitCode.USAGE : ExitCode.DATA).number();
+                return exitCode(e, blame == null ? ExitCode.USAGE : ExitCode.DATA)
+                        .number();
             });
         }
         return line.execute(args);
@@ -254,12 +256,17 @@ public final class NodeMain implements Callable<Integer> {
                 .setExitCodeExceptionMapper(e -> ExitCode.BROKEN.number())
                 .setParameterExceptionHandler((e, args) -> {
                     e.getCommandLine().getErr().println(e.getMessage());
-                    return ExitCode.USAGE.number();
+                    return exitCode(e, ExitCode.USAGE).number();
                 })
                 .setExecutionExceptionHandler((e, line, result) -> {
                     line.getErr().println(e.getMessage() == null ? e.toString() : e.getMessage());
                     return exitCode(e).number();
                 });
+    }
+
+    /** A name may resolve later, so it gets a code that a supervisor retries. */
+    private static ExitCode exitCode(CommandLine.ParameterException mistake, ExitCode otherwise) {
+        return mistake.getCause() instanceof UnknownHostException ? ExitCode.UNAVAILABLE : otherwise;
     }
 
     private static ExitCode exitCode(Throwable failure) {
@@ -327,7 +334,7 @@ public final class NodeMain implements Callable<Integer> {
                             : time("--leader-lease", leaderLease));
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(
-                    Objects.requireNonNull(spec).commandLine(), e.getMessage());
+                    Objects.requireNonNull(spec).commandLine(), e.getMessage(), e.getCause());
         }
     }
 
@@ -338,9 +345,9 @@ public final class NodeMain implements Callable<Integer> {
 
     private static InetSocketAddress advertised(String flag, String text, Security secured) {
         InetSocketAddress address = address(flag, text);
-        if (address.isUnresolved() || PeerAddresses.isWildcard(address) || address.getPort() == 0) {
+        if (PeerAddresses.isWildcard(address) || address.getPort() == 0) {
             throw new IllegalArgumentException(
-                    flag + " " + text + ": must be a known host and a port that the other nodes can connect to");
+                    flag + " " + text + ": must be a host and a port that the other nodes can connect to");
         }
         secured.requireSafe(flag, address);
         return address;

@@ -13,9 +13,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.ratis.util.FileUtils;
 
 /**
  * Makes the data directory of a node from a backup. Nodes that are restored from the same backup and started with the
@@ -30,7 +30,7 @@ public record Restore(Instant created, int groups, String sha256) {
      * Reads a backup once, in bounded memory. If that fails, the file system is left as it was.
      *
      * @param name the backup's name in messages
-     * @param directory must be absent or empty
+     * @param directory must be absent or empty, apart from {@code lost+found}
      * @param id the node's id in the new cluster
      * @throws IllegalArgumentException in one sentence, when the id or the directory cannot be used
      * @throws RefusedException when the input is not a complete, intact backup
@@ -40,8 +40,10 @@ public record Restore(Instant created, int groups, String sha256) {
         List<Path> missing = requireEmpty(directory);
         try {
             BackupReader reader = new BackupReader(backup);
+            DataDirectory.createPrivate(directory);
             // Creating it claims the directory: a node refuses a directory that has files and no node.properties.
-            Path raft = Files.createDirectory(Files.createDirectories(directory).resolve(DataDirectory.RAFT));
+            Path raft =
+                    Files.createDirectory(directory.resolve(DataDirectory.RAFT), DataDirectory.ownerOnly(directory));
             try {
                 GroupBackups.restore(reader, raft);
                 String checksum = reader.finish();
@@ -67,26 +69,24 @@ public record Restore(Instant created, int groups, String sha256) {
         if (existing != null && !Files.isDirectory(existing)) {
             throw new IllegalArgumentException("the path " + existing + " is not a directory");
         }
-        if (missing.isEmpty()) {
-            try (Stream<Path> children = Files.list(directory)) {
-                if (children.findAny().isPresent()) {
-                    throw new IllegalArgumentException(
-                            "the data directory " + directory + " is not empty: restore into a new one");
-                }
-            }
+        if (missing.isEmpty() && !contents(directory).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the data directory " + directory + " is not empty: restore into a new one");
         }
         return missing;
     }
 
+    private static List<Path> contents(Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(child -> !DataDirectory.isLostAndFound(child))
+                    .toList();
+        }
+    }
+
     private static void undo(Path directory, List<Path> created, Exception failure) {
         try {
-            Path real = directory.toRealPath();
-            try (Stream<Path> tree = Files.walk(real)) {
-                for (Path path : tree.filter(one -> !one.equals(real))
-                        .sorted(Comparator.reverseOrder())
-                        .toList()) {
-                    Files.delete(path);
-                }
+            for (Path child : contents(directory)) {
+                FileUtils.deleteFully(child);
             }
             for (Path path : created) {
                 Files.deleteIfExists(path);

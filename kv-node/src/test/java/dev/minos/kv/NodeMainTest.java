@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** A node that cannot start says why in one line. */
@@ -90,6 +92,16 @@ final class NodeMainTest {
                 69,
                 run("--id", "n1", "--data", directory.toString(), "--http", elsewhere, "--raft", free(), "--insecure"));
         assertSays("--http " + elsewhere + ": ");
+    }
+
+    /** Brackets around a name make it fail to resolve without a DNS query. */
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "raft", "advertise-http", "advertise-raft"})
+    void anUnknownHostHasACodeThatIsRetried(String option) throws IOException {
+        assertEquals(69, run("--id", "n1", "--data", directory.toString(), "--" + option, "[kv1]:1"));
+        assertSays("--" + option + " [kv1]: unknown host");
+        Path file = Files.writeString(directory.resolve("node.yaml"), option + ": '[kv1]:1'\n");
+        assertEquals(69, run("--id", "n1", "--data", directory.toString(), "--config", file.toString()));
     }
 
     @Test

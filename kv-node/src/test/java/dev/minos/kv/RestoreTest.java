@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups that must be refused. */
+/** Backups that must be refused, and the directories that a restore takes. */
 final class RestoreTest {
     @TempDir
     Path directory;
@@ -88,6 +89,27 @@ final class RestoreTest {
                     () -> Restore.run(new ByteArrayInputStream(whole), "b", target, "n1"));
         }
         assertEquals(List.of(letter), children());
+    }
+
+    @Test
+    void lostAndFoundIsIgnoredAndKept() throws IOException {
+        Path lost = Files.createDirectory(directory.resolve("lost+found"));
+        Path recovered = Files.createFile(lost.resolve("#12"));
+        byte[] cut = Arrays.copyOf(backup(), backup().length - 1);
+        assertThrows(
+                Restore.RefusedException.class, () -> Restore.run(new ByteArrayInputStream(cut), "b", directory, "n1"));
+        assertEquals(List.of(lost), children());
+        Restore.run(new ByteArrayInputStream(backup()), "b", directory, "n1");
+        assertTrue(Files.exists(recovered));
+    }
+
+    @Test
+    void restoredDataIsPrivate() throws IOException {
+        Path data = directory.resolve("new/n1");
+        Restore.run(new ByteArrayInputStream(backup()), "b", data, "n1");
+        for (Path created : List.of(data, data.resolve("raft"))) {
+            assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(created)));
+        }
     }
 
     private List<Path> children() throws IOException {

@@ -1,14 +1,17 @@
 package dev.minos.kv.security;
 
+import dev.minos.kv.internal.pem.CertificateChain;
 import dev.minos.kv.internal.pem.PemFile;
 import dev.minos.kv.internal.pem.PemManagers;
 import java.nio.file.Path;
 import java.time.Instant;
-import javax.net.ssl.KeyManager;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509KeyManager;
+import javax.net.ssl.X509TrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's certificate and its trusted authority, as PEM files. One pair serves all of it: HTTP towards clients, and
@@ -18,17 +21,28 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  * @param certificate the chain, this node's own first; it names the addresses by which the node is reached
  * @param key PKCS#8, PKCS#1 or SEC1, not encrypted
  * @param authority whose certificates are trusted
+ * @param keys the certificate and key as they were loaded; later changes of the files have no effect
+ * @param trust the authority as it was loaded
  */
-public record Tls(Path certificate, Path key, Path authority) {
-    /** @throws IllegalArgumentException in one sentence, when a file is invalid */
-    public Tls {
-        keys(certificate, key);
-        trust(authority);
+public record Tls(Path certificate, Path key, Path authority, X509KeyManager keys, X509TrustManager trust) {
+    /**
+     * Reads the files.
+     *
+     * @throws IllegalArgumentException in one sentence, when a file is invalid
+     */
+    public Tls(Path certificate, Path key, Path authority) {
+        this(
+                certificate,
+                key,
+                authority,
+                (X509KeyManager)
+                        PemManagers.presenting(new PemFile("--tls-cert", certificate), new PemFile("--tls-key", key)),
+                (X509TrustManager) PemManagers.trusting(new PemFile("--tls-ca", authority)));
     }
 
     /** For serving HTTP. */
     public SSLContext server() {
-        return PemManagers.context(keys(certificate, key), trust(authority));
+        return PemManagers.context(keys, trust);
     }
 
     /** For requests to other nodes. */
@@ -39,28 +53,30 @@ public record Tls(Path certificate, Path key, Path authority) {
     /** For Raft: both sides present a certificate. */
     public GrpcTlsConfig mutual() {
         return GrpcTlsConfig.newBuilder()
-                .setKeyManager(keys(certificate, key))
-                .setTrustManager(trust(authority))
+                .setKeyManager(keys)
+                .setTrustManager(trust)
                 .setMutualTls(true)
                 // Ratis' default, Netty's BoringSSL, completes no handshake with an Ed25519 certificate.
                 .setSslProvider(SslProvider.JDK)
                 .build();
     }
 
-    /** When the certificate expires. */
+    /** The earliest expiry of the certificate and its issuers. */
     public Instant expiry() {
-        return new PemFile("--tls-cert", certificate)
-                .certificates()
-                .get(0)
-                .getNotAfter()
-                .toInstant();
+        return new CertificateChain(keys, trust).expiry();
     }
 
-    private static KeyManager keys(Path certificate, Path key) {
-        return PemManagers.presenting(new PemFile("--tls-cert", certificate), new PemFile("--tls-key", key));
+    /** Compares only the paths. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Tls that
+                && certificate.equals(that.certificate)
+                && key.equals(that.key)
+                && authority.equals(that.authority);
     }
 
-    private static TrustManager trust(Path authority) {
-        return PemManagers.trusting(new PemFile("--tls-ca", authority));
+    @Override
+    public int hashCode() {
+        return Objects.hash(certificate, key, authority);
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The JDK's TLS objects for PEM files. Methods throw {@link IllegalArgumentException} as {@link PemFile} does. */
 public final class PemManagers {
+    static final String ALIAS = "own";
     private static final char[] NO_PASSWORD = new char[0];
 
     private PemManagers() {}
@@ -37,7 +38,7 @@ public final class PemManagers {
         }
         try {
             KeyStore store = emptyStore();
-            store.setKeyEntry("own", secret, NO_PASSWORD, chain.toArray(Certificate[]::new));
+            store.setKeyEntry(ALIAS, secret, NO_PASSWORD, chain.toArray(Certificate[]::new));
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
             return keys.getKeyManagers()[0];

@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
@@ -63,7 +65,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
      */
     public static DataDirectory open(Path root, String id, int groups) throws UnusableException {
         try {
-            Files.createDirectories(root);
+            createPrivate(root);
             FileChannel lock = lock(root);
             try {
                 return new DataDirectory(root, lock, claim(root, id, groups));
@@ -74,6 +76,30 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         } catch (IOException e) {
             throw new UnusableException("the data directory " + root + " cannot be used: " + e);
         }
+    }
+
+    /** Creates a directory that only its owner can enter. An existing one keeps its permissions. */
+    public static void createPrivate(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Path parent = directory.toAbsolutePath().resolveSibling("");
+            if (!Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
+            }
+            Files.createDirectories(directory, ownerOnly(directory));
+        }
+    }
+
+    public static FileAttribute<?>[] ownerOnly(Path directory) {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    /** The root of a new volume has this directory, which usually only the superuser can read. */
+    public static boolean isLostAndFound(Path child) {
+        return child.endsWith("lost+found") && Files.isDirectory(child);
     }
 
     /** Whether a node has been up here before, so that its data must be here. */
@@ -259,8 +285,8 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     private static boolean isEmpty(Path root) throws IOException {
         try (Stream<Path> children = Files.list(root)) {
-            return children.allMatch(
-                    child -> String.valueOf(child.getFileName()).startsWith("lock"));
+            return children.allMatch(child ->
+                    isLostAndFound(child) || String.valueOf(child.getFileName()).startsWith("lock"));
         }
     }
 

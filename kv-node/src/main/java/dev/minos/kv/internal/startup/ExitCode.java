@@ -6,7 +6,7 @@ public enum ExitCode {
     USAGE(64),
     /** The data directory is foreign, newer, in use, or corrupt. */
     DATA(65),
-    /** An address is taken, or the cluster did not take this node in. */
+    /** An address is taken or does not resolve, or the cluster did not take this node in. */
     UNAVAILABLE(69),
     /** The node could not start or go on: a full disk, a bug. */
     BROKEN(70),

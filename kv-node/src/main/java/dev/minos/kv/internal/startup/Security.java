@@ -1,14 +1,17 @@
 package dev.minos.kv.internal.startup;
 
+import dev.minos.kv.internal.pem.CertificateChain;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.security.Tls;
 import dev.minos.kv.security.Tokens;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -41,7 +44,8 @@ public record Security(
 
     public void requireSafe(String flag, InetSocketAddress address) {
         if (address.isUnresolved()) {
-            throw new IllegalArgumentException(flag + " " + address.getHostString() + ": unknown host");
+            throw new IllegalArgumentException(
+                    flag + " " + address.getHostString() + ": unknown host", new UnknownHostException());
         }
         if (!insecure && !address.getAddress().isLoopbackAddress() && (tls == null || tokens == null)) {
             throw new IllegalArgumentException(
@@ -55,6 +59,20 @@ public record Security(
     private static boolean isLoopback(Peer self) {
         InetAddress http = Objects.requireNonNull(self.http()).getAddress();
         return http != null && http.isLoopbackAddress();
+    }
+
+    /** Logs the certificate's problems. Returns one with which this node cannot vote among others, or null. */
+    public @Nullable String checkCertificate(Instant now) {
+        if (tls == null) {
+            return null;
+        }
+        String fatal = null;
+        for (CertificateChain.Problem problem : new CertificateChain(tls.keys(), tls.trust()).problems(now)) {
+            String message = "--tls-cert " + tls.certificate() + " " + problem.text();
+            log.atWarn().addKeyValue("reason", message).log("clients or other nodes may reject the certificate");
+            fatal = problem.isFatal() ? message : fatal;
+        }
+        return fatal;
     }
 
     /** The node tokens, one on each line of their file; empty without a file. */
