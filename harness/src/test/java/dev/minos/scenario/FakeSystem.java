@@ -22,6 +22,9 @@ public final class FakeSystem implements SystemUnderTest {
     private final Function<Request, Reply> first;
     private final Function<Request, Reply> third;
 
+    /** With this, a watch never breaks. */
+    volatile boolean repeatsOneEvent;
+
     FakeSystem(FakeStore store) {
         this(store, store);
     }
@@ -101,6 +104,9 @@ public final class FakeSystem implements SystemUnderTest {
 
             @Override
             public Told next(Duration patience) throws IOException {
+                if (repeatsOneEvent) {
+                    return new Told("put", "w.0", "a", 1, "1");
+                }
                 if (next == told.size()) {
                     throw new IOException("the stream ended");
                 }

@@ -157,20 +157,39 @@ final class WorkloadKindsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"sticky: 0, false, false", "sticky: 100, true, false", "max-silence: 9s, true, true"})
+    void aWatcherCanStayAtItsNodeWithoutDemandingMore(String setting, boolean stays, boolean isTimed) throws Exception {
+        WorkloadKind kind = workload("watch").kind().with(YamlMap.parse("watch", setting));
+        Workload workload =
+                new Workload(kind, 3, Duration.ofSeconds(1), List.of(group(1, 1, "write"), group(1, 0, "watch")));
+        FakeSystem system = new FakeSystem(new FakeStore(Bug.NONE, 1));
+        system.repeatsOneEvent = true;
+        History history = run(workload, system, 1, 100, false).history();
+        History watches = history.select(i -> WatchPromise.WATCH.equals(history.mode(i)));
+        long nodes = IntStream.range(0, watches.size())
+                .mapToObj(i -> watches.operation(i).node())
+                .distinct()
+                .count();
+        assertEquals(stays, nodes == 1);
+        assertEquals(isTimed, workload.modes().contains("timeliness"));
+    }
+
     private record Ran(History history, Path file, List<String> wrong) {}
 
     private Ran run(Workload workload, Bug bug, long seed, int operations) throws IOException, InterruptedException {
+        // A wrong store may never come to an end that all agree on.
+        boolean finishes = bug == Bug.NONE || bug == Bug.CUTS_PAGES_SHORT;
+        return run(workload, new FakeSystem(new FakeStore(bug, seed)), seed, operations, finishes);
+    }
+
+    private Ran run(Workload workload, FakeSystem system, long seed, int operations, boolean finishes)
+            throws IOException, InterruptedException {
         Path file = directory.resolve("history.jsonl");
         long origin = System.nanoTime();
         RunState state = new RunState();
         try (Recorder recorder = Recorder.create(file, () -> System.nanoTime() - origin)) {
-            ClientContext shift = new RunContext(
-                    workload,
-                    new FakeSystem(new FakeStore(bug, seed)),
-                    recorder,
-                    state,
-                    Set.of(),
-                    Timing.SETTLE_WITHIN);
+            ClientContext shift = new RunContext(workload, system, recorder, state, Set.of(), Timing.SETTLE_WITHIN);
             List<String> wrong;
             try (Clients clients = Clients.start(shift, new SplittableRandom(seed))) {
                 long deadline = System.nanoTime() + DEADLINE.toNanos();
@@ -179,8 +198,7 @@ final class WorkloadKindsTest {
                 }
                 assertTrue(clients.stop(DEADLINE), "clients stop");
                 assertEquals(List.of(), clients.failures());
-                // A wrong store may never come to an end that all agree on.
-                wrong = bug == Bug.NONE || bug == Bug.CUTS_PAGES_SHORT ? finish(clients, shift) : List.of();
+                wrong = finishes ? finish(clients, shift) : List.of();
                 assertEquals(List.of(), clients.failures());
             }
             return new Ran(recorder.snapshot(), file, wrong);

@@ -8,7 +8,6 @@ import dev.minos.scenario.internal.workload.access.Retries;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +17,16 @@ final class WatchClients implements WorkloadClients {
     private static final String END = "end";
 
     private final WorkloadRun run;
-    private final Duration maxSilence;
+    private final int stickyPercent;
+    private final boolean checksSilence;
     private final List<Watcher> watchers = new ArrayList<>();
     private int lastKeys;
     private long lastVersion;
 
-    WatchClients(WorkloadRun run, Duration maxSilence) {
+    WatchClients(WorkloadRun run, int stickyPercent, boolean checksSilence) {
         this.run = run;
-        this.maxSilence = maxSilence;
+        this.stickyPercent = stickyPercent;
+        this.checksSilence = checksSilence;
     }
 
     @Override
@@ -35,7 +36,8 @@ final class WatchClients implements WorkloadClients {
         if (!watches) {
             return writer(session);
         }
-        Watcher watcher = new Watcher(run, session, maxSilence.isZero() ? null : session.node());
+        boolean isSticky = checksSilence || watchers.size() * stickyPercent % 100 < stickyPercent;
+        Watcher watcher = new Watcher(run, session, isSticky ? session.node() : null);
         watchers.add(watcher);
         return watcher;
     }
@@ -60,6 +62,9 @@ final class WatchClients implements WorkloadClients {
             return List.of(run.notRecovered("no write is acknowledged"));
         }
         for (Watcher watcher : watchers) {
+            if (!checksSilence) {
+                watcher.stopStaying();
+            }
             long deadline = System.nanoTime() + run.settleWithin().toNanos();
             if (wrong.isEmpty() && !watcher.goOnUntil(last, deadline)) {
                 wrong.add(run.notRecovered("watcher " + watcher.number()

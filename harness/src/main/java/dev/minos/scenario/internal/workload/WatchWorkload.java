@@ -31,19 +31,24 @@ import org.jspecify.annotations.Nullable;
 public final class WatchWorkload implements WorkloadProvider, Range.Declared {
     static final String PREFIX = "w.";
     private static final String MAX_SILENCE = "max-silence";
+    private static final String STICKY = "sticky";
 
     @Override
     public List<Range> ranges() {
-        return List.of(new Range("keys", 1, 10, 500), new Range("delete", 0, 20, 70));
+        return List.of(new Range("keys", 1, 10, 500), new Range("delete", 0, 20, 70), new Range(STICKY, 0, 70, 100));
     }
 
     @Override
     public WorkloadDefinition define(YamlMap settings) {
         Duration maxSilence = settings.duration(MAX_SILENCE, Duration.ZERO);
+        int sticky = settings.number(STICKY, 0, 0);
+        if (sticky > 100) {
+            throw settings.mistake(STICKY, "'sticky' is " + sticky + ", expected a percentage from 0 to 100.");
+        }
         WorkloadDefinition watch = new WorkloadDefinition(
                         "watch", "Watches that must deliver every change exactly once and in order.")
                 .generator(List.of("write"), List.of("delete", "watch"))
-                .clients(run -> new WatchClients(run, maxSilence))
+                .clients(run -> new WatchClients(run, sticky, !maxSilence.isZero()))
                 .state((history, workload) -> RangeState.of(history))
                 .guarantee(
                         WatchPromise.WATCH,
@@ -53,6 +58,7 @@ public final class WatchWorkload implements WorkloadProvider, Range.Declared {
                 .paddedValues()
                 .freshKeys()
                 .needs(Capability.WATCH, Capability.RANGE)
+                .setting(STICKY, sticky)
                 .setting(MAX_SILENCE, maxSilence);
         if (!maxSilence.isZero()) {
             watch.guarantee(

@@ -29,7 +29,7 @@ final class Watcher implements WorkloadClients.Client {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(50);
 
     private final WorkloadRun run;
-    private final @Nullable String home;
+    private @Nullable String home;
     private ClientSession session;
     private String cursor = "0";
     private long latestVersion = -1;
@@ -82,6 +82,11 @@ final class Watcher implements WorkloadClients.Client {
     @Override
     public void close() {
         leave();
+    }
+
+    /** Lets it change nodes from now on, so that one silent node cannot keep it from the last write. */
+    void stopStaying() {
+        home = null;
     }
 
     /** Goes on when no client works any more; whether it was told of this key before the deadline. */
