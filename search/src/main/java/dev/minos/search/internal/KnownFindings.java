@@ -3,6 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.CrashKey;
+import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.yaml.YamlMap;
@@ -93,7 +94,9 @@ public record KnownFindings(List<Known> entries) {
                         || key.endsWith("/order")) {
                     lines.add(subject + " has the broad symptom " + quoted(key) + ", which other bugs may share.");
                 }
-                if (Identity.is(CrashKey.CODE_ONLY, key) && !identity.anyCause()) {
+                if (key.equals(CrashScan.UNREAD_KEY)) {
+                    lines.add(subject + " lists crashes that were not read, which cannot be accepted.");
+                } else if (Identity.is(CrashKey.CODE_ONLY, key) && !identity.anyCause()) {
                     lines.add(subject
                             + " has only an exit code, which matches nothing without 'log' or 'any-cause: true'.");
                 } else if (identity.faults().isEmpty()
@@ -168,10 +171,11 @@ public record KnownFindings(List<Known> entries) {
         return files;
     }
 
-    /** Returns the most specific entry that covers a failure. */
+    /** Returns the most specific entry that covers a failure. None covers crashes that were not read. */
     Optional<Known> covering(Identity.Failure failure) {
         return entries.stream()
-                .filter(known -> known.identity.covers(failure))
+                .filter(known ->
+                        known.identity.covers(failure) && !failure.key().equals(CrashScan.UNREAD_KEY))
                 .max(Comparator.comparing(
                                 (Known known) -> known.identity.symptoms().contains(failure.key()))
                         .thenComparing(known -> known.identity.faults().size()));

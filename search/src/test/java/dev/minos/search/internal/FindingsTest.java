@@ -204,6 +204,16 @@ final class FindingsTest {
     }
 
     @Test
+    void crashesThatWereNotReadAreNeverKnown(@TempDir Path out) throws Exception {
+        String key = "failure/a log reports more crashes than were read";
+        assertFalse(isKnown(
+                out,
+                accepting(key, ", any-cause: true"),
+                new FailureKind(FailureKind.Category.OTHER, key, key, null),
+                "kill"));
+    }
+
+    @Test
     void aCrashWithFramesIsOneFindingAndShowsThem(@TempDir Path out) throws Exception {
         SearchRecord search = search(out, "", List.of(crash("crashed/nil")), "kill", "pause");
         assertEquals(

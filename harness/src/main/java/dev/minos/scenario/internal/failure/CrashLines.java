@@ -56,6 +56,17 @@ final class CrashLines {
         });
     }
 
+    /** Makes the next scan continue after the kept lines that precede this one. Returns false if that skips nothing. */
+    boolean forgetBefore(LogLine line) {
+        LogLine last = kept.get(kept.indexOf(line) - 1);
+        if (last.number() <= harmless.number() || !last.isResumable()) {
+            return false;
+        }
+        harmless = last;
+        kept.clear();
+        return true;
+    }
+
     /** Whether the rest of the log was left unread. */
     boolean isFull() {
         return kept.size() >= MOST_KEPT;

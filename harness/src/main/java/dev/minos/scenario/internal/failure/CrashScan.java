@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,11 @@ import java.util.stream.Collectors;
 
 /** Finds every different crash in the nodes' logs, and has {@link ExitRule} judge it. Belongs to one thread at a time. */
 public final class CrashScan {
+    private static final String UNREAD = "a log reports more crashes than were read";
+
+    /** The key of the failure that stands for the crashes beyond the limits. Nothing is known of them. */
+    public static final String UNREAD_KEY = StoreFailures.other(UNREAD).key();
+
     private static final int SHOWN = 200;
     private static final int MOST_OF_A_NODE = 20;
 
@@ -37,6 +43,7 @@ public final class CrashScan {
     private final Function<String, List<ProcessEvent>> events;
     private final Map<String, CrashLines> followed = new HashMap<>();
     private final Map<String, Long> skipped = new HashMap<>();
+    private final Set<Exit> harmlessExits = new HashSet<>();
 
     /** The start of each excused line by its number, by node and excuse. */
     private final Map<List<String>, SortedMap<Integer, String>> excused = new LinkedHashMap<>();
@@ -51,8 +58,13 @@ public final class CrashScan {
         this.rules = rules;
     }
 
-    /** @param line the first line of a crash in the node's log, counted from 1; that of an exit is negative */
-    public record Place(String node, int line) {}
+    /** Where a crash shows. */
+    public sealed interface Place {}
+
+    /** @param number of the first line of a crash, counted from 1; 0 for the part of the log that was not read */
+    record Line(String node, int number) implements Place {}
+
+    private record Exit(String node, ProcessEvent event) implements Place {}
 
     /** Leaves out the start of a node's log, which has been judged. */
     public void skip(String node, long bytes) {
@@ -131,33 +143,42 @@ public final class CrashScan {
 
     private void addLogged(String node, Map<Place, Clause> reasons) throws IOException {
         CrashLines lines = followed.computeIfAbsent(node, name -> new CrashLines(skipped.getOrDefault(name, 0L)));
-        long size = log(node).size();
-        // These events are complete only for the lines that had been written before.
-        List<ProcessEvent> soFar = events.apply(node);
-        lines.scan(
-                log(node),
-                line -> rules.isCrash(line.text(), Set.of(), Set.of())
-                        && isUnexcused(node, line, line.endByte() <= size ? soFar : events.apply(node)));
-        List<ProcessEvent> all = events.apply(node);
         Map<String, List<Occurrence>> byKey = new LinkedHashMap<>();
-        for (List<LogLine> ofProcess : byProcess(lines.kept(), all)) {
-            ProcessCrashes process = ProcessCrashes.of(ofProcess, rules);
-            for (CrashReport report : process.reader().logged()) {
-                process.linesOf(report).stream()
-                        .filter(line -> lines.isUnexcused(line) && !excuses(judge(rules, line, all), report))
-                        .findFirst()
-                        .ifPresent(line -> byKey.computeIfAbsent(ProcessCrashes.key(report), key -> new ArrayList<>())
-                                .add(new Occurrence(process, report, line)));
+        while (true) {
+            long size = log(node).size();
+            // These events are complete only for the lines that had been written before.
+            List<ProcessEvent> soFar = events.apply(node);
+            lines.scan(
+                    log(node),
+                    line -> rules.isCrash(line.text(), Set.of(), Set.of())
+                            && isUnexcused(node, line, line.endByte() <= size ? soFar : events.apply(node)));
+            List<ProcessEvent> all = events.apply(node);
+            List<List<LogLine>> processes = List.copyOf(byProcess(lines.kept(), all));
+            processes.forEach(process -> addOccurrences(ProcessCrashes.of(process, rules), lines, all, byKey));
+            // Only the last process can still add to a message that has a late excuse.
+            if (!byKey.isEmpty()
+                    || processes.size() < 2
+                    || !lines.forgetBefore(processes.get(processes.size() - 1).get(0))) {
+                break;
             }
         }
         byKey.values().stream()
                 .limit(MOST_OF_A_NODE)
                 .forEach(same -> reasons.put(
-                        new Place(node, same.get(0).line.number()), same.get(0).clause(node, same.size())));
+                        new Line(node, same.get(0).line.number()), same.get(0).clause(node, same.size())));
         if (lines.isFull() || byKey.size() > MOST_OF_A_NODE) {
-            reasons.put(
-                    new Place(node, 0),
-                    Clause.Kind.OTHER.saying("the log of " + node + " reports more crashes than were read"));
+            reasons.put(new Line(node, 0), Clause.Kind.OTHER.saying(UNREAD + ": that of " + node));
+        }
+    }
+
+    private void addOccurrences(
+            ProcessCrashes process, CrashLines lines, List<ProcessEvent> all, Map<String, List<Occurrence>> byKey) {
+        for (CrashReport report : process.reader().logged()) {
+            process.linesOf(report).stream()
+                    .filter(line -> lines.isUnexcused(line) && !excuses(judge(rules, line, all), report))
+                    .findFirst()
+                    .ifPresent(line -> byKey.computeIfAbsent(ProcessCrashes.key(report), key -> new ArrayList<>())
+                            .add(new Occurrence(process, report, line)));
         }
     }
 
@@ -192,8 +213,12 @@ public final class CrashScan {
             boolean isLate = entry.getValue().isLate();
             // Most runtimes exit with 1 after an uncaught exception, but so do many stores after SIGTERM.
             boolean mayHaveThrown = entry.getValue().verdict() == ExitRule.Verdict.REQUESTED && exit.number() == 1;
-            if ((isLate || mayHaveThrown) && exit.logBytes() > skipped.getOrDefault(node, 0L)) {
+            Exit place = new Exit(node, exit);
+            if ((isLate || mayHaveThrown)
+                    && exit.logBytes() > skipped.getOrDefault(node, 0L)
+                    && !harmlessExits.contains(place)) {
                 int index = all.indexOf(exit);
+                long size = log(node).size();
                 ProcessCrashes process = ProcessCrashes.atEnd(log(node), rules, all, index);
                 Optional<CrashReport> report = isLate
                         ? Optional.of(process.reader().ofExit(exit.number()))
@@ -201,7 +226,11 @@ public final class CrashScan {
                                 .closingTrace()
                                 .filter(trace -> followsStop(process.linesOf(trace), all.subList(0, index)));
                 if (report.isPresent() && isCrashAfterAll(process, report.get(), all)) {
-                    reasons.put(new Place(node, -index), exit(node, exit.number(), all, index));
+                    reasons.put(place, exit(node, exit.number(), all, index));
+                } else if (all.stream()
+                        .skip(index)
+                        .anyMatch(next -> next.kind() == ProcessEvent.Kind.STARTED && next.logBytes() < size)) {
+                    harmlessExits.add(place);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.failure;
 
+import dev.minos.scenario.internal.status.LogExcerpts;
 import dev.minos.scenario.internal.status.LogTemplates;
 import dev.minos.system.NodeOutput;
 import java.io.ByteArrayOutputStream;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /**
  * A line of a node's log.
@@ -19,8 +19,6 @@ import java.util.regex.Pattern;
 record LogLine(String text, int number, long endByte, boolean isResumable) {
     /** So much of a line identifies a crash. */
     static final int KEPT = 4000;
-
-    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
 
     /** Stands for all that precedes a position. */
     static LogLine before(long position) {
@@ -59,7 +57,7 @@ record LogLine(String text, int number, long endByte, boolean isResumable) {
 
     /** The start of the text, without colours. */
     String plain() {
-        return COLOUR.matcher(LogTemplates.shortened(text, KEPT)).replaceAll("");
+        return LogExcerpts.withoutColours(LogTemplates.shortened(text, KEPT));
     }
 
     static String cut(String line, int length) {

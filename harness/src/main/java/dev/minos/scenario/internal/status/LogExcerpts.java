@@ -46,7 +46,7 @@ public final class LogExcerpts {
                     .lines()
                     .toList();
             for (int i = skipped > 0 ? 1 : 0; i < lines.size(); i++) {
-                String text = COLOUR.matcher(lines.get(i)).replaceAll("");
+                String text = withoutColours(lines.get(i));
                 boolean isFrame = text.startsWith("\t") || text.startsWith("    at ");
                 if (!text.isBlank() && !isFrame && !text.startsWith(ProcessGroup.NOTE)) {
                     byTemplate.merge(
@@ -96,5 +96,9 @@ public final class LogExcerpts {
                 })
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    public static String withoutColours(String line) {
+        return COLOUR.matcher(line).replaceAll("");
     }
 }

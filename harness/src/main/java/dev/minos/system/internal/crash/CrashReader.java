@@ -20,17 +20,11 @@ public final class CrashReader {
     /** A process may log so many ordinary lines between a crash and its exit. */
     private static final int SHUTDOWN_LINES = 50;
 
-    /** These end only a thread, so they explain no exit. */
-    private static final Pattern SURVIVABLE = Pattern.compile(
-            "^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception|^(Caused by: )?java\\.lang\\.");
-
     private static final Pattern EXCEPTION =
             Pattern.compile("^\\S*(Error|Exception)\\b|" + Pattern.quote(StackTrace.TRACEBACK));
 
     /** Only an exception that reached the top has such a frame. */
     private static final Pattern MAIN_PROGRAM = Pattern.compile("<(module|main)>'?$");
-
-    private static final int GO_PANIC = 2;
 
     private final List<String> log;
     private final Predicate<String> isCrashLine;
@@ -82,7 +76,7 @@ public final class CrashReader {
     private long linesAfter(CrashReport trace) {
         return log.stream()
                 .skip(trace.to())
-                .filter(line -> !line.isBlank() && !line.startsWith("Node.js v"))
+                .filter(line -> !line.isBlank() && !TraceFormat.isTrailer(line))
                 .count();
     }
 
@@ -93,25 +87,19 @@ public final class CrashReader {
         CrashReport last = logged.get(logged.size() - 1);
         List<Integer> words = LastWords.of(log.subList(0, end), last.to());
         boolean isLast = (end - last.to() <= SHUTDOWN_LINES && words.isEmpty()) || endsDump(last, code, words);
-        // Rust can be built to abort at a panic in any thread.
-        boolean isFatal = !SURVIVABLE.matcher(log.get(last.from())).find()
-                || (code == Signal.SIGABRT.exitCode()
-                        && last.to() == end
-                        && log.get(last.from()).startsWith("thread '"));
+        boolean isFatal =
+                TraceFormat.endsProcess(log.get(last.from()), code == Signal.SIGABRT.exitCode() && last.to() == end);
         return isLast && isFatal && fits(code, last) ? Optional.of(last) : Optional.empty();
     }
 
-    /** Whether the lines after a crash are its dump of threads or statistics. A pipeline exits with 0. */
+    /** Whether the lines after a crash are its dump of threads or statistics. */
     private boolean endsDump(CrashReport crash, int code, List<Integer> words) {
         TraceFormat format = traceAt(crash.from()).format();
         if (format == null || !format.dumpsState()) {
             return false;
         }
         boolean wentOn = words.stream().map(log::get).anyMatch(LastWords::hasTime);
-        boolean isSignalled = code == 0 || Signal.ofExit(code).isPresent();
-        return format == TraceFormat.GO
-                ? !wentOn && (isSignalled || code == GO_PANIC)
-                : isSignalled || format == TraceFormat.SANITIZER;
+        return format.exitsAfterDump(code, wentOn);
     }
 
     /** Whether the process went on after a trace, as it does after a failed connection that it logged as a warning. */

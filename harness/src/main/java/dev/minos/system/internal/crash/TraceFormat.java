@@ -60,6 +60,12 @@ public enum TraceFormat {
             "[^(\\n]*\\((?<function>.+?)(?:\\+0x\\w+)?\\) ?\\[0x\\w+](?<file>)(?<line>)",
             "libc[._-]|libpthread|linux-vdso|\\((__|_start|abort|raise|gsignal)|(?i:stack_?trace|fatal_signal|sigsegv)");
 
+    /** These end only a thread, so they explain no exit. */
+    private static final Pattern SURVIVABLE = Pattern.compile(
+            "^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception|^(Caused by: )?java\\.lang\\.");
+
+    private static final int GO_PANIC = 2;
+
     /** Only its line tells such a function from the others of its file. */
     private static final Pattern ANONYMOUS =
             Pattern.compile("^$|<(anonymous|module|lambda|main)>|_onTimeout|\\{closure");
@@ -120,6 +126,22 @@ public enum TraceFormat {
                 ANONYMOUS.matcher(function).find() ? ":" + found.group("line") : "",
                 origin.lookingAt() ? origin.group() : "",
                 !library.matcher(found.group()).find()));
+    }
+
+    /** Whether the crash that begins with this line is fatal. Rust can be built to abort at a panic in any thread. */
+    static boolean endsProcess(String line, boolean abortsAtOnce) {
+        return !SURVIVABLE.matcher(line).find() || (abortsAtOnce && line.startsWith("thread '"));
+    }
+
+    /** Whether a runtime prints this line after the stack of an uncaught exception. */
+    static boolean isTrailer(String line) {
+        return line.startsWith("Node.js v");
+    }
+
+    /** Whether a dump ends with this exit code. A pipeline exits with 0. */
+    boolean exitsAfterDump(int code, boolean loggedOn) {
+        boolean isSignalled = code == 0 || Signal.ofExit(code).isPresent();
+        return this == GO ? !loggedOn && (isSignalled || code == GO_PANIC) : isSignalled || this == SANITIZER;
     }
 
     /** Whether a dump of threads, registers or statistics follows the stack, and then the end of the process. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,8 +90,7 @@ final class CrashScanTest {
         // As long as the line that it replaces: only who reads that again finds it.
         log("n1", "panic: here", "panic: behind");
         assertEquals(
-                Set.of(new CrashScan.Place("n1", 2)),
-                scan.crashes(List.of("n1")).keySet());
+                Set.of(new CrashScan.Line("n1", 2)), scan.crashes(List.of("n1")).keySet());
     }
 
     @Test
@@ -100,8 +100,7 @@ final class CrashScanTest {
         assertEquals(Map.of(), scan.crashes(List.of("n1")));
         log("n1", "panic: no");
         assertEquals(
-                Set.of(new CrashScan.Place("n1", 1)),
-                scan.crashes(List.of("n1")).keySet());
+                Set.of(new CrashScan.Line("n1", 1)), scan.crashes(List.of("n1")).keySet());
     }
 
     /** Amid a word, a letter or the end of a line, before the fault that excuses a line or after it. */
@@ -141,6 +140,39 @@ final class CrashScanTest {
                 StoreFailures.kinds(found, nodes).stream()
                         .map(FailureKind::releasedKeys)
                         .toList());
+    }
+
+    @Test
+    void manyStartsThatGaveUpOnTheirPeersLeaveRoomForACrash() throws IOException {
+        String start = "panic: cannot connect to the peers\n" + ".\n".repeat(1200);
+        List<ProcessEvent> events = new ArrayList<>();
+        events.add(new ProcessEvent(Kind.STARTED, 0, 0, 0, ""));
+        for (long i = 1; i <= 90; i++) {
+            for (Kind kind : List.of(Kind.STARTED, Kind.CUT_OFF, Kind.RECONNECTED, Kind.EXITED)) {
+                long bytes = (kind == Kind.EXITED ? i : i - 1) * start.length();
+                events.add(new ProcessEvent(kind, events.size(), bytes, 2, "isolate"));
+            }
+        }
+        events.add(new ProcessEvent(Kind.STARTED, events.size(), 90L * start.length(), 0, ""));
+        log("n1", start.repeat(90) + "panic: the log has a gap");
+        assertEquals(
+                List.of("panic: the log has a gap"),
+                new CrashScan(nodes, RULES, node -> events)
+                        .crashes(List.of("n1")).values().stream()
+                                .map(Clause::logged)
+                                .toList());
+    }
+
+    @Test
+    void crashesBeyondTheLimitHaveOneKeyOnEveryNode() throws IOException {
+        log(
+                "db-a",
+                IntStream.rangeClosed(1, 21)
+                        .mapToObj(i -> "panic: " + "no ".repeat(i))
+                        .toArray(String[]::new));
+        List<Clause> found = List.copyOf(scan("db-a").crashes(List.of("db-a")).values());
+        assertTrue(StoreFailures.kinds(found, nodes).stream()
+                .anyMatch(kind -> kind.key().equals("failure/a log reports more crashes than were read")));
     }
 
     private CrashScan scan(String hit, String... verbs) {
