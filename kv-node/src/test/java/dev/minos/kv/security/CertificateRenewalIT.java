@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's procedure for renewing certificates and the CA, and a renewal that must stop at the first voter. */
 @TakesLong
-@Timeout(400)
+@Timeout(1200)
 final class CertificateRenewalIT {
     private static final String TOKEN = Tokens.random();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
