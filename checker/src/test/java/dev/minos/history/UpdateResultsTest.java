@@ -85,7 +85,12 @@ final class UpdateResultsTest {
     @CsvSource(delimiter = '|', textBlock = """
             kv             | write   | 5           | 7 8              | 1
             kv             | write   | 5           | false            | 1
-            kv             | write   | 5           | 5 null true "OK" | 0
+            kv             | write   | 5           | null true "OK"   | 0
+            kv             | write   | 5           | 5 5              | 0
+            kv             | write   | 5           | null 5           | 1
+            kv             | write   | "a"         | "a" ""           | 1
+            set            | add     | 5           | 5 5              | 0
+            set            | add     | 5           | null 5           | 1
             kv             | delete  | null        | true             | 1
             kv             | cas     | [1,0]       | 0                | 1
             kv             | cas     | [1,2]       | true false [1,2] | 0
@@ -107,6 +112,19 @@ final class UpdateResultsTest {
                 count,
                 warnings.stream()
                         .filter(text -> text.contains("ignores the result"))
+                        .count());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"putIfAbsent,null,0", "put_if_absent,null,0", "peek,5,1", "add,5,0"})
+    void withoutOutputsTheValueOfAPutIsOnlyItsArgument(String f, String result, int notes, @TempDir Path directory)
+            throws IOException {
+        History history = read(directory, ROW.replace("\"output\":%s,", ""), f, "5", "null");
+        assertEquals(result, results(history));
+        assertEquals(
+                notes,
+                history.notes().stream()
+                        .filter(note -> note.contains("no output"))
                         .count());
     }
 

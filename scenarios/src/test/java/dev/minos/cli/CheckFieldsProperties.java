@@ -75,7 +75,9 @@ class CheckFieldsProperties {
 
         String stated = check(text, rules);
         assertEquals(verdict, stated.charAt(0), stated);
-        assertFalse(stated.contains("ignore"), stated);
+        String ofDeletes = "ignores whether a delete found its key";
+        assertEquals(text.contains("\"del"), stated.contains(ofDeletes), stated);
+        assertFalse(stated.replace(ofDeletes, "").contains("ignore"), stated);
     }
 
     /** Operations that follow one another on two keys, with lost writes that are flagged and Go's "" for an absent key. */

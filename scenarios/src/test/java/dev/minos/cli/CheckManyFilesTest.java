@@ -54,6 +54,7 @@ final class CheckManyFilesTest {
         files.forEach(file -> alone.addAll(check(List.of(file))));
         assertEquals(Set.of(0, 1, ExitCode.UNREADABLE_INPUT), codes);
 
+        alone.add("note: each file was checked separately; files of one run need --join");
         assertEquals(alone, check(files));
     }
 }

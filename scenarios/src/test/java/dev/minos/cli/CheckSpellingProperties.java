@@ -112,6 +112,16 @@ class CheckSpellingProperties {
             f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^0.*warning.*also matches 'delete'
             f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6, | -- | ^0.*warning.*STORED
             f,value,start,end,found;get,,1,2,false;put,a,3,4,false;get,a,5,6,true | --field absent=found:false | ^0(?!.*warning)
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,false, | --field absent=found:false | ^0.*warning.*whether a delete found
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,true,;del,,7,8,true, | --field absent=found:false | ^0.*warning.*whether a delete found
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,,;del,,7,8,false,timeout | --field absent=found:false | ^0(?!.*warning)
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4} | --model bank | ^0.*warning.*returned false
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[],'start':3,'end':4} | --model bank | ^[^01].*no read returned an account
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':true,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4} | --model bank | ^0(?!.*ignores)
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4} | --model bank | ^0(?!.*ignores)
+            f,value,output,start,end;put,a,,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0.*warning.*ignores the result
+            f,value,output,start,end;put,a,a,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0(?!.*warning)
+            thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 & thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 | --json | ^0.*need --join
             {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read','time':'2026-01-01T00:00:00Z'} | --join | ^65.*part1:1.*one form
             """)
     void theOutputSaysWhatWasUnderstood(String files, String options, String pattern) throws IOException {

@@ -104,6 +104,10 @@ public final class Bank {
         for (String warning : reads.oddAccounts()) {
             result = result.withWarning(warning);
         }
+        String ignored = reads.ignoredResult();
+        if (ignored != null) {
+            result = result.withWarning(ignored);
+        }
         return total == null ? result : result.withDetail("total", List.of(total.toPlainString()));
     }
 

@@ -4,12 +4,17 @@ import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +48,14 @@ public final class IgnoredResults {
         List<String> warnings = new ArrayList<>();
         // By function, the latest result that was examined. Acknowledgements are mostly all the same.
         int[] examined = new int[sought.length];
+        Map<Integer, Boolean> echoing = new HashMap<>();
+        Function<Integer, Boolean> echoes = f -> alwaysEchoes(history, f);
         for (int op = 0, size = history.size(); op < size; op++) {
             int f = history.function(op);
-            if (!sought[f] || history.result(op) == examined[f] || !hasResult(history, op)) {
+            if (!sought[f] || history.result(op) == examined[f] || history.result(op) == Values.NULL) {
+                continue;
+            }
+            if (isEcho(history, op) && echoing.computeIfAbsent(f, echoes)) {
                 continue;
             }
             examined[f] = history.result(op);
@@ -58,9 +68,16 @@ public final class IgnoredResults {
     }
 
     /** Jepsen's completions repeat the argument, which for a cas is a pair and has been dropped. */
-    private static boolean hasResult(History history, int op) {
-        return history.result(op) != Values.NULL
-                && (history.result(op) != history.argument(op) || history.expected(op) != History.NONE);
+    private static boolean isEcho(History history, int op) {
+        return history.result(op) == history.argument(op) && history.expected(op) == History.NONE;
+    }
+
+    /** False if some completion is empty instead: then a result that equals the argument may be a previous value. */
+    private static boolean alwaysEchoes(History history, int f) {
+        return IntStream.range(0, history.size())
+                .filter(op -> history.function(op) == f && history.outcome(op) == Outcome.OK && !isEcho(history, op))
+                .mapToObj(op -> history.values().get(history.result(op)))
+                .noneMatch(result -> result == null || result.equals(""));
     }
 
     private static boolean isIgnored(Operation update, Model<?> model) {
@@ -87,7 +104,10 @@ public final class IgnoredResults {
         return "the model " + model.name() + " ignores the result of each " + update.f() + " and takes it as done, but "
                 + Phrases.operation(update) + " (index " + update.index() + ") returned "
                 + Phrases.shortened(Phrases.value(update.result()))
-                + ", which differs from the value of its invocation; "
+                + (Objects.equals(update.result(), update.argument())
+                                && !update.f().equals(Operation.CAS)
+                        ? ", while others do not repeat their argument; "
+                        : ", which differs from the value of its invocation; ")
                 + (update.f().equals(Operation.CAS)
                         ? "record a cas that changed nothing with the result false"
                         : "to check such results, use --model CLASS (docs/guides/write-a-model.md)");

@@ -240,6 +240,9 @@ public final class FieldMapping implements CsvTable.Mapping {
     /** An unknown word gets a stand-in, so that the reader goes on until {@link #finish} can list all such words. */
     private String outcome(Completion completion) {
         String outcome = outcomes.decide(completion);
+        if ("ok".equals(outcome) && completion.f().equals(Operation.DELETE)) {
+            matchers.forEach(RuleMatcher::countDelete);
+        }
         if (outcome != null) {
             return outcome;
         }

@@ -62,6 +62,9 @@ public final class RowHistory {
 
     private final int[] laneOfRow;
     private final Deque<Integer> freeLanes = new ArrayDeque<>();
+    /** The unknown functions whose value was also taken as their result. */
+    private final WordCounts ambiguous = new WordCounts();
+
     private int lanes;
     private int skipped;
 
@@ -138,6 +141,9 @@ public final class RowHistory {
         if (skipped > 0) {
             to.note("operations of the process nemesis are skipped: " + skipped + " of " + rows.size());
         }
+        if (!ambiguous.isEmpty()) {
+            to.note("the rows have no output, so the value is both the argument and the result of " + ambiguous);
+        }
         String numbering = processes.note();
         if (numbering != null) {
             to.note(numbering);
@@ -203,6 +209,9 @@ public final class RowHistory {
                 IndependentValue pair = outputsRepeatKeys ? withItsKey(row, result) : null;
                 if (result == null && mayReturnValue(f)) {
                     result = value(row, f);
+                    if (result != null && !Functions.KNOWN.contains(f)) {
+                        ambiguous.add(f);
+                    }
                 }
                 result = pair == null ? result : pair.value();
                 to.columns.hasIgnoredFields |= result instanceof Map || ("".equals(result) && QUERIES.contains(f));
@@ -224,6 +233,7 @@ public final class RowHistory {
     /** Whether the value of a row without an output stands for its result. A putIfAbsent may really return nothing. */
     private boolean mayReturnValue(String f) {
         return !Functions.repeatsArgument(f)
+                && !f.startsWith("put")
                 && (!hasOutputs || (Functions.KNOWN.contains(f) && !f.equals(Operation.DELETE)));
     }
 

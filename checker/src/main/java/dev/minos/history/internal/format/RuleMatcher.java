@@ -19,7 +19,9 @@ final class RuleMatcher {
     private final WordCounts otherFunctions = new WordCounts();
     private boolean hasMatched;
     private boolean wasFalse;
+    private boolean latestHasContent;
     private int weakened;
+    private int answeredDeletes;
 
     RuleMatcher(FieldRule rule, List<FieldRule> all) {
         this.rule = rule;
@@ -34,6 +36,7 @@ final class RuleMatcher {
         String text = FieldRule.text(found);
         boolean holds = rule.isFlag() ? rule.holds(isTrue(text)) : rule.holds(text);
         hasMatched |= holds;
+        latestHasContent = !text.isEmpty();
         if (!hasMatched && !rule.isFlag() && !text.isEmpty()) {
             unknownWords.add(text);
         }
@@ -70,6 +73,16 @@ final class RuleMatcher {
         }
     }
 
+    /** The latest record is an ok delete. Whether true or false, its flag says what it saw. */
+    void countDelete() {
+        if (latestHasContent
+                && column == null
+                && rule.isFlag()
+                && rule.meaning().equals("absent")) {
+            answeredDeletes++;
+        }
+    }
+
     /** A doubt is a reason to distrust a pass. Refuses a flag whose word for false is unknown. */
     void report(Consumer<String> notes, Consumer<String> doubts) {
         String subject = "the rule " + rule;
@@ -89,6 +102,9 @@ final class RuleMatcher {
         if (!otherFunctions.isEmpty()) {
             doubts.accept(subject + " also matches " + otherFunctions
                     + ", to which it does not apply, so the check ignores that answer");
+        } else if (answeredDeletes > 0) {
+            doubts.accept(subject + " applies only to reads, so the check ignores whether a delete found its key;"
+                    + " deletes with that flag: " + answeredDeletes);
         }
         if (weakened > 0 && column != Column.END && rule.namedOutcome() != Outcome.INFO) {
             doubts.accept(subject + " makes operations indeterminate that report no error: " + weakened

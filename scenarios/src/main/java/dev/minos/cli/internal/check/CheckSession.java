@@ -29,10 +29,11 @@ public record CheckSession(
             }
         }
         String warning = advice == null ? null : advice.warning(judge);
+        PrintWriter remarks = output.json() ? output.err() : output.out();
         if (warning != null) {
-            (output.json() ? output.err() : output.out()).println(warning);
-        } else if (advice != null && advice.mayBeOfOneRun() && !output.json()) {
-            output.out().println("note: each file was checked separately; files of one run need --join");
+            remarks.println(warning);
+        } else if (advice != null && advice.mayBeOfOneRun()) {
+            remarks.println("note: each file was checked separately; files of one run need --join");
         }
         return finish(codes);
     }

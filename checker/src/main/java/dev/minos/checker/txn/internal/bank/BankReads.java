@@ -2,6 +2,8 @@ package dev.minos.checker.txn.internal.bank;
 
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.model.IgnoredResults;
+import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -132,10 +134,30 @@ public final class BankReads {
             }
         }
         for (int row : transfers) {
-            if (history.outcome(row) == Outcome.OK) {
+            if (history.outcome(row) == Outcome.OK && !Responses.isDeclined(history.operation(row))) {
                 return new Evidence(
                         "a transfer by process " + history.process(row) + " succeeded, so there are accounts",
                         List.of(history.index(row)));
+            }
+        }
+        return null;
+    }
+
+    /** A map is no refusal: Jepsen's completions repeat the transfer, and some add fields to it. */
+    private boolean mayBeRefused(int row) {
+        Object result = history.result(row) == history.argument(row)
+                ? null
+                : history.values().get(history.result(row));
+        return result != null && !(result instanceof Map) && !IgnoredResults.isAcknowledgement(result);
+    }
+
+    /** A warning about the first transfer whose result may be a refusal; null if there is none. */
+    public @Nullable String ignoredResult() {
+        for (int row : transfers) {
+            if (mayBeRefused(row)) {
+                return "the model bank ignores the results of transfers, but #" + history.index(row) + " returned "
+                        + Phrases.shortened(Phrases.value(history.operation(row).result()))
+                        + "; record a transfer that moved nothing as fail";
             }
         }
         return null;
