@@ -1,6 +1,7 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
+import dev.minos.kv.client.internal.call.ConnectQueue;
 import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
 import dev.minos.kv.client.internal.call.Lanes;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class AsyncKvClient {
     private final Endpoints endpoints;
     private final Lanes lanes = new Lanes();
     private final Leases leases;
+    private final Map<URI, ConnectQueue> connectQueues = new ConcurrentHashMap<>();
 
     AsyncKvClient(Settings settings, Connections http) {
         this.settings = settings;
@@ -245,6 +248,10 @@ public final class AsyncKvClient {
 
     Connections http() {
         return http;
+    }
+
+    ConnectQueue connectQueue(URI origin) {
+        return connectQueues.computeIfAbsent(origin, unused -> new ConnectQueue(http.executor()));
     }
 
     Endpoints endpoints() {

@@ -1,6 +1,7 @@
 package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
+import dev.minos.kv.client.internal.call.ConnectQueue;
 import dev.minos.kv.client.internal.sse.EventParser;
 import dev.minos.kv.client.internal.sse.LineSplitter;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,10 @@ public final class Watch implements AutoCloseable {
     /** The node sends something every five seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    /** For a round through all nodes. */
+    private static final long LONGEST_PAUSE_MILLIS = 3000;
+
     private static final Duration CHECK = Duration.ofSeconds(5);
 
     private final AsyncKvClient client;
@@ -49,6 +54,7 @@ public final class Watch implements AutoCloseable {
     private @Nullable Stream stream;
     private String cluster;
     private boolean closed;
+    private long pauseMillis = FIRST_PAUSE_MILLIS;
 
     Watch(AsyncKvClient client, Bytes prefix, @Nullable String cursor, ListedPages listed) {
         this.listed = listed;
@@ -62,7 +68,10 @@ public final class Watch implements AutoCloseable {
 
     /** Returns when a node has confirmed the start of the watch; every later change is delivered. */
     void begin() {
-        connect(client.endpoints().nearest());
+        URI nearest = client.endpoints().nearest();
+        // Throws here, on the caller's thread, if the cursor or the token cannot be sent.
+        client.watchRequest(nearest, prefix, cursor());
+        client.connectQueue(nearest).addFirst(attempt(nearest));
         Call.after(client.http(), CHECK).execute(this::check);
         long deadline = System.nanoTime() + client.settings().deadline().toNanos();
         synchronized (lock) {
@@ -147,25 +156,48 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    private void connect(URI origin) {
+    private ConnectQueue.Attempt attempt(URI origin) {
+        return new ConnectQueue.Attempt(
+                () -> connect(origin), () -> reconnect(client.endpoints().behind(origin)));
+    }
+
+    /** Exponential backoff with jitter, so that the watches of a failed node do not all return at once. */
+    private void reconnect(URI origin) {
+        long longest = Math.max(
+                FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS / client.endpoints().size());
+        Duration pause;
+        synchronized (lock) {
+            pause = Duration.ofMillis(ThreadLocalRandom.current().nextLong(pauseMillis / 4, pauseMillis));
+            pauseMillis = Math.min(longest, pauseMillis * 3 / 2);
+        }
+        Call.after(client.http(), pause)
+                .execute(() -> client.connectQueue(origin).addLast(attempt(origin)));
+    }
+
+    /** The result is false if the node did not respond. */
+    private CompletableFuture<Boolean> connect(URI origin) {
         Stream next = new Stream(origin);
         String cursor;
         synchronized (lock) {
             if (closed || failure != null) {
-                return;
+                return CompletableFuture.completedFuture(true);
             }
             stream = next;
             cursor = received;
         }
         CompletableFuture<HttpResponse<byte[]>> response =
                 client.http().sendAsync(client.watchRequest(origin, prefix, cursor), next::body);
-        response.whenComplete((ended, trouble) -> ended(next, ended));
+        response.whenComplete((ended, trouble) -> {
+            next.responded.complete(false);
+            ended(next, ended);
+        });
         // Not by the time of the request, which from JDK 26 on is that of the whole answer, and this one has no end.
         Call.after(client.http(), client.settings().attempt()).execute(() -> {
             if (next.isUnanswered()) {
                 response.cancel(true);
             }
         });
+        return next.responded;
     }
 
     private void ended(Stream ending, @Nullable HttpResponse<byte[]> response) {
@@ -178,11 +210,14 @@ public final class Watch implements AutoCloseable {
             if (response != null && response.statusCode() != 200) {
                 refused(Answer.of(response));
             }
+            if (ending.lines > 0) {
+                pauseMillis = FIRST_PAUSE_MILLIS;
+            }
             after = response != null && response.statusCode() == 200 && ending.lines > 0
                     ? ending.origin
                     : client.endpoints().after(ending.origin);
         }
-        Call.after(client.http(), PAUSE).execute(() -> connect(after));
+        reconnect(after);
     }
 
     private void refused(Answer answer) {
@@ -218,6 +253,7 @@ public final class Watch implements AutoCloseable {
     /** One connection; reads server-sent events, and asks for more only while there is room. */
     private final class Stream implements Flow.Subscriber<List<ByteBuffer>> {
         private final URI origin;
+        private final CompletableFuture<Boolean> responded = new CompletableFuture<>();
         private Flow.@Nullable Subscription subscription;
         private boolean cancelled;
         private boolean full;
@@ -231,6 +267,7 @@ public final class Watch implements AutoCloseable {
         }
 
         HttpResponse.BodySubscriber<byte[]> body(HttpResponse.ResponseInfo info) {
+            responded.complete(true);
             info.headers().firstValue(CLUSTER).ifPresent(this::identify);
             return info.statusCode() == 200
                     ? HttpResponse.BodySubscribers.fromSubscriber(this, unused -> new byte[0])

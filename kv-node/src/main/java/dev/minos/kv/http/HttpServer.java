@@ -19,7 +19,10 @@ import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.ui.Origins;
 import dev.minos.kv.http.internal.ui.UiHandler;
 import dev.minos.kv.http.internal.watch.WatchHandler;
+import dev.minos.kv.internal.memory.Capacity;
 import dev.minos.kv.internal.memory.Heap;
+import dev.minos.kv.internal.server.Admission;
+import dev.minos.kv.internal.server.Admission.Priority;
 import dev.minos.kv.internal.server.Listener;
 import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.raft.RaftNode;
@@ -55,6 +58,8 @@ public final class HttpServer implements AutoCloseable {
     private final Origins origins;
     private final Metrics metrics;
     private final StoppableHandler handler;
+    private final Capacity capacity;
+    private final Admission admission;
     private final Listener listener;
     private final List<Route> early;
     private volatile @Nullable Serving serving;
@@ -75,10 +80,18 @@ public final class HttpServer implements AutoCloseable {
         this.handler = new StoppableHandler(this::route);
         Tls tls = settings.tls();
         this.origins = new Origins(tls == null ? "http" : "https");
+        this.capacity = Capacity.ofProcess(identity.groups());
+        this.admission = new Admission(capacity);
         this.metrics = new Metrics(tls == null ? null : tls.expiry(), settings.tokens());
+        metrics.include(admission::metrics);
+        log.info(
+                "{} MiB of heap and {} open files allow {} connections, of which {} may be watches or blocking queries",
+                capacity.heapBytes() >> 20,
+                capacity.descriptors(),
+                capacity.connections(),
+                capacity.waiting());
         // Last: requests arrive from here on.
-        this.listener = Listener.start(
-                settings.address(), tls == null ? null : tls.server(), new HttpContinueReadHandler(handler));
+        this.listener = Listener.start(settings.address(), tls, admission, new HttpContinueReadHandler(handler));
     }
 
     /**
@@ -98,7 +111,7 @@ public final class HttpServer implements AutoCloseable {
     /** Starts serving requests. */
     public void serve(RaftNode raft) {
         Forwarder forwarder =
-                new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), executor);
+                new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), capacity, executor);
         Replies replies = new Replies(
                 raft, peers, settings.limits(), settings.onFollower() == OnFollower.REDIRECT ? null : forwarder);
         WatchHandler watches = new WatchHandler(raft, replies);
@@ -144,6 +157,10 @@ public final class HttpServer implements AutoCloseable {
             if (route.method().equals(method)) {
                 metrics.observe(exchange, route, target);
                 guard.admit(exchange, route, target);
+                String refusal = admission.admit(exchange, priority(exchange, route, target));
+                if (refusal != null) {
+                    throw new BadRequestException(503, refusal);
+                }
                 serve(exchange, target, route, now);
                 return;
             }
@@ -169,6 +186,19 @@ public final class HttpServer implements AutoCloseable {
             Replies.sendError(
                     exchange, 405, "method_not_allowed", method + " is not allowed here; use " + allowed, true);
         }
+    }
+
+    private static Priority priority(HttpServerExchange exchange, Route route, Target target) {
+        String index = Route.isConsul(exchange) && route.method().equals("GET") ? target.text("index") : null;
+        if (route.path().equals("/watch") || (index != null && !index.matches("0*"))) {
+            return Priority.WAITING;
+        }
+        return switch (route.access()) {
+            case EVERYBODY -> Priority.HEALTH;
+            case NODE -> Priority.NODE;
+            case ADMIN, ANY_TOKEN -> route.path().equals("/read-index") ? Priority.NODE : Priority.OPERATOR;
+            case READ, WRITE -> Forwarder.isForwarded(exchange) ? Priority.FORWARDED : Priority.CLIENT;
+        };
     }
 
     private void serve(HttpServerExchange exchange, Target target, Route route, @Nullable Serving now) {

@@ -52,6 +52,10 @@ public final class IdentityHandler {
         this.members = members;
     }
 
+    int groups() {
+        return groups;
+    }
+
     /**
      * Whether a node has been a member of this cluster: both nodes know some member by the same disk. Equal ids prove
      * nothing, since most clusters begin with {@code n1}.

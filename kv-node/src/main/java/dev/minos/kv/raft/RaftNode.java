@@ -110,7 +110,7 @@ public final class RaftNode implements AutoCloseable {
         ExitUtils.disableSystemExit();
         KeyGroups keys = new KeyGroups(settings.groups());
         Observers observers = new Observers(identity, keys.id(0));
-        StoreMemory memory = StoreMemory.of(settings.cacheBytes());
+        StoreMemory memory = StoreMemory.of(settings.cacheBytes(), settings.groups());
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         Function<RaftGroupId, KvStateMachine> maker =
                 id -> new KvStateMachine(settings, memory, observers.of(id), ending::broken);

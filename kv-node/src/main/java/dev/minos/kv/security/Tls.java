@@ -1,5 +1,8 @@
 package dev.minos.kv.security;
 
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2SecurityUtil;
+import java.util.stream.Stream;
 import dev.minos.kv.internal.pem.CertificateChain;
 import dev.minos.kv.internal.pem.PemFile;
 import dev.minos.kv.internal.pem.PemManagers;
@@ -52,7 +55,12 @@ public record Tls(Path certificate, Path key, Path authority, X509KeyManager key
 
     /** For Raft: both sides present a certificate. */
     public GrpcTlsConfig mutual() {
-        return GrpcTlsConfig.newBuilder()
+        GrpcTlsConfig.Builder config = GrpcTlsConfig.newBuilder();
+        if (System.getProperty("java.vm.info", "").contains("emulated-client")) {
+            // Only the optimizing compiler uses the processor's AES instructions. Without it, ChaCha20 is five times as fast.
+            config.setCipherSuites(Stream.concat(Stream.of("TLS_CHACHA20_POLY1305_SHA256"), Http2SecurityUtil.CIPHERS.stream()).distinct().toList()).setCipherSuiteFilter(SupportedCipherSuiteFilter.INSTANCE);
+        }
+        return config
                 .setKeyManager(keys)
                 .setTrustManager(trust)
                 .setMutualTls(true)

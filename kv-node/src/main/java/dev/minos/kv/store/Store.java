@@ -107,7 +107,6 @@ public final class Store implements AutoCloseable {
         Options options = new Options()
                 .setCreateIfMissing(true)
                 .setMaxWriteBufferNumber(2)
-                .setMaxOpenFiles(256)
                 .setMaxBackgroundJobs(2)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(1 << 20)

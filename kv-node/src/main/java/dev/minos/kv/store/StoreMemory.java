@@ -1,5 +1,6 @@
 package dev.minos.kv.store;
 
+import dev.minos.kv.internal.memory.Capacity;
 import dev.minos.kv.store.internal.NativeLibrary;
 import java.io.IOException;
 import org.rocksdb.BlockBasedTableConfig;
@@ -22,11 +23,13 @@ public final class StoreMemory implements AutoCloseable {
     private static final int PARTITION_BYTES = 4 << 10;
 
     private final long bytes;
+    private final int openFiles;
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
     private final BloomFilter bloom;
 
-    private StoreMemory(long bytes) {
+    private StoreMemory(long bytes, int openFiles) {
+        this.openFiles = openFiles;
         this.bytes = bytes;
         this.cache = new LRUCache(bytes);
         // Counted in the cache: while much is being written, less is cached.
@@ -36,15 +39,23 @@ public final class StoreMemory implements AutoCloseable {
 
     /** @throws IOException when RocksDB's native code cannot be loaded */
     public static StoreMemory of(long bytes) throws IOException {
+        return of(bytes, 1);
+    }
+
+    /** The same for this many stores, which also share the file descriptors. */
+    public static StoreMemory of(long bytes, int stores) throws IOException {
         if (bytes < LEAST_BYTES) {
             throw new IllegalArgumentException(bytes + " bytes are too few for a store");
         }
         NativeLibrary.load();
-        return new StoreMemory(bytes);
+        return new StoreMemory(bytes, Capacity.ofProcess(stores).storeFiles());
     }
 
     void applyTo(Options options) {
         options.setWriteBufferManager(writeBuffers)
+                .setMaxOpenFiles(openFiles)
+                // Each shard rounds its part of the open files up, and the default is 64 shards.
+                .setTableCacheNumshardbits(2)
                 .setWriteBufferSize(Math.min(WRITE_BUFFER_BYTES, bytes / 8))
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(cache)

@@ -78,10 +78,18 @@ final class ParseErrors extends AbstractStreamSinkConduit<StreamSinkConduit> imp
     }
 
     private ByteBuffer response() {
-        String body = "{\"error\":\"bad_request\",\"message\":\"the request is not valid HTTP/1.1: check that spaces"
-                + " and '%' in the URL are written as %20 and %25, that there is one Host header, and that the request has at most "
-                + mostHeaders + " headers and " + mostHeaderBytes + " bytes before its body\",\"definite\":true}";
-        String head = "HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nCache-Control: no-store\r\n"
+        return response(
+                "400 Bad Request",
+                "bad_request",
+                "the request is not valid HTTP/1.1: check that spaces"
+                        + " and '%' in the URL are written as %20 and %25, that there is one Host header, and that the request has at most "
+                        + mostHeaders + " headers and " + mostHeaderBytes + " bytes before its body");
+    }
+
+    /** A definite error outside of any exchange. The message must need no escaping. */
+    static ByteBuffer response(String status, String error, String message) {
+        String body = "{\"error\":\"" + error + "\",\"message\":\"" + message + "\",\"definite\":true}";
+        String head = "HTTP/1.1 " + status + "\r\nContent-Type: application/json\r\nCache-Control: no-store\r\n"
                 + "Content-Length: " + body.length() + "\r\nConnection: close\r\n\r\n";
         return ByteBuffer.wrap((head + body).getBytes(US_ASCII));
     }

@@ -23,10 +23,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The node's metrics for Prometheus. Requests are counted as they end; all else is read at a scrape. Any thread. */
 public final class Metrics {
+    private final List<Supplier<List<MetricSnapshot>>> sources = new CopyOnWriteArrayList<>();
     private final Histogram requests = Histogram.builder()
             .name("minos_request_seconds")
             .help("Request latency in seconds.")
@@ -44,6 +47,11 @@ public final class Metrics {
     public Metrics(@Nullable Instant certificateExpiry, @Nullable Tokens tokens) {
         this.certificateExpiry = certificateExpiry;
         this.tokens = tokens;
+    }
+
+    /** Adds metrics that are read at every scrape. */
+    public void include(Supplier<List<MetricSnapshot>> source) {
+        sources.add(source);
     }
 
     /** Looks at a request until it is answered. */
@@ -75,6 +83,7 @@ public final class Metrics {
     public byte[] text(List<NodeStatus> groups, MetricSnapshot... more) {
         List<MetricSnapshot> all = new ArrayList<>(RaftGauges.of(groups));
         all.addAll(List.of(more));
+        sources.forEach(source -> all.addAll(source.get()));
         all.add(requests.collect());
         all.add(InfoSnapshot.builder()
                 .name("minos_build")

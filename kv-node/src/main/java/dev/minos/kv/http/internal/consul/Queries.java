@@ -44,9 +44,7 @@ final class Queries implements AutoCloseable {
     private static final HttpString LAST_CONTACT = new HttpString("X-Consul-LastContact");
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
-    /** Half of the connections that a node accepts. */
-    private static final long MOST_WAITING = Runtime.getRuntime().maxMemory() / (64 << 10);
-
+    private static final int MOST_INTERRUPTED_KEYS = 20_000;
     private static final int SMALL_BYTES = 64 << 10;
 
     private final RaftNode raft;
@@ -112,9 +110,6 @@ final class Queries implements AutoCloseable {
             return;
         }
         Hold.end(exchange);
-        if (waiters.size() >= MOST_WAITING) {
-            throw new BadRequestException(503, MOST_WAITING + " blocking queries are waiting, which is the limit");
-        }
         long nanos = wait == 0 ? DEFAULT_WAIT.toNanos() : Math.min(wait, LONGEST_WAIT.toNanos());
         Waiter waiter = new Waiter(exchange, query, level, index, System.nanoTime() + nanos);
         waiters.add(waiter);
@@ -289,7 +284,7 @@ final class Queries implements AutoCloseable {
         /** A node that is cut off or stalled hears of no changes, and its client may believe that it still holds a lock. */
         void inspect(boolean isCutOff) {
             if ((isCutOff && level != Level.STALE) || query.group().isStalled()) {
-                if (isCutOff && interruptedKeys.size() < MOST_WAITING) {
+                if (isCutOff && interruptedKeys.size() < MOST_INTERRUPTED_KEYS) {
                     interruptedKeys.add(Arrays.hashCode(query.key()));
                 }
                 end();

@@ -5,6 +5,7 @@ import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.internal.memory.Budget;
+import dev.minos.kv.internal.memory.Capacity;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.memory.Share;
 import io.undertow.server.HttpServerExchange;
@@ -41,9 +42,6 @@ import java.util.function.BooleanSupplier;
 public final class Forwarder {
     public static final HttpString FORWARDED_BY = new HttpString("Minos-Forwarded-By");
     private static final AttachmentKey<byte[]> BODY = AttachmentKey.create(byte[].class);
-    private static final int READS_AT_ONCE = 512;
-    /** A write that times out on its way is indeterminate, so a burst waits here, where a refusal is still definite. */
-    private static final int WRITES_AT_ONCE = 64;
 
     /** They concern one connection (RFC 9110 §7.6.1), are checked by this node, or are made anew by its client. */
     private static final Set<String> NOT_FORWARDED = Set.of(
@@ -67,7 +65,9 @@ public final class Forwarder {
     private final PeerHttp peers;
     private final Duration timeout;
     private final Executor executor;
-    private final Budget readSlots = new Budget(READS_AT_ONCE, Heap.PATIENCE);
+    private final Budget readSlots;
+    /** A write that times out on its way is indeterminate, so a burst waits here, where a refusal is still definite. */
+    private final int writesAtOnce;
     /** By address, so that writes to a silent leader do not delay those to the next one. */
     private final Map<String, Budget> writeSlots = new ConcurrentHashMap<>();
 
@@ -81,11 +81,13 @@ public final class Forwarder {
     }
 
     /** @param timeout longer than a leader takes to give up a write, so that its own answer arrives first */
-    public Forwarder(String id, PeerHttp peers, Duration timeout, Executor executor) {
+    public Forwarder(String id, PeerHttp peers, Duration timeout, Capacity capacity, Executor executor) {
         this.id = id;
         this.peers = peers;
         this.timeout = timeout;
         this.executor = executor;
+        this.readSlots = new Budget(capacity.forwardedReads(), Heap.PATIENCE);
+        this.writesAtOnce = capacity.forwardedWrites();
     }
 
     /** Keeps the body of a request that may have to be forwarded. */
@@ -93,7 +95,7 @@ public final class Forwarder {
         exchange.putAttachment(BODY, body);
     }
 
-    static boolean isForwarded(HttpServerExchange exchange) {
+    public static boolean isForwarded(HttpServerExchange exchange) {
         return exchange.getRequestHeaders().contains(FORWARDED_BY);
     }
 
@@ -101,7 +103,7 @@ public final class Forwarder {
     void forward(HttpServerExchange exchange, String leaderAddress, BooleanSupplier isStillLeader) {
         Budget slots = Route.methodOf(exchange).equals("GET")
                 ? readSlots
-                : writeSlots.computeIfAbsent(leaderAddress, address -> new Budget(WRITES_AT_ONCE, Heap.PATIENCE));
+                : writeSlots.computeIfAbsent(leaderAddress, address -> new Budget(writesAtOnce, Heap.PATIENCE));
         CompletableFuture<Share> turn = slots.take(1, Heap.PATIENCE);
         turn.whenCompleteAsync(
                 (slot, late) -> {

@@ -7,6 +7,7 @@ import dev.minos.kv.http.internal.request.Names;
 import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.internal.body.Body;
+import dev.minos.kv.internal.server.Refusals;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
@@ -95,6 +96,12 @@ public record Replies(
     /** An error that says nothing of the group. */
     public static void sendError(
             HttpServerExchange exchange, int status, String error, String message, boolean definite) {
+        if (Hold.retries(exchange, error, definite)) {
+            return;
+        }
+        if (error.equals("overloaded")) {
+            Refusals.countBusy(exchange, message);
+        }
         if (Route.isConsul(exchange)) {
             sendConsulError(exchange, status, error, message, definite);
         } else if (status == 503 && EventStream.isRequested(exchange)) {
@@ -107,9 +114,6 @@ public record Replies(
     /** Consul's errors are text. Its clients retry after 500, and know a missing permission by 403 and its first words. */
     private static void sendConsulError(
             HttpServerExchange exchange, int status, String error, String message, boolean definite) {
-        if (Hold.retries(exchange, error, definite)) {
-            return;
-        }
         String words = switch (error) {
             // Vault looks for these words after a put.
             case "too_large" -> exchange.getRequestPath().startsWith("/v1/kv/") ? "Value exceeds the limit: " : "";

@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * of the cluster, so a client goes on at any node with the last id it saw, and misses and repeats nothing.
  */
 public final class WatchHandler implements AutoCloseable {
-    /** Leaves a ninth of the connections to other requests. */
-    private static final long MAX_WATCHERS = Runtime.getRuntime().maxMemory() / (36 << 10);
-
     private static final HttpString LAST_EVENT_ID = new HttpString("Last-Event-ID");
 
     private final List<KvGroup> groups;
@@ -96,11 +93,6 @@ public final class WatchHandler implements AutoCloseable {
                     "no_leader",
                     "no leader is known, so no changes would arrive; try another node",
                     true);
-            return;
-        }
-        if (open.size() >= MAX_WATCHERS) {
-            Replies.sendError(
-                    exchange, 503, "overloaded", MAX_WATCHERS + " watches are open, which is the limit", true);
             return;
         }
         replies.mark(exchange, groups);
