@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ abstract class BenchCluster implements AutoCloseable {
     private final Map<String, InetSocketAddress> http = new LinkedHashMap<>();
     private final Map<String, InetSocketAddress> peer = new LinkedHashMap<>();
     private final Map<String, NodeProcess> processes = new LinkedHashMap<>();
+    private List<String> securityOptions = List.of();
+    private Credentials credentials = Credentials.NONE;
 
     BenchCluster(int size, Path directory) throws IOException {
         this.nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
@@ -73,6 +76,16 @@ abstract class BenchCluster implements AutoCloseable {
     /** One attempt to write at this node, within the time; whether it was acknowledged. */
     abstract boolean tryWrite(String node, Duration timeout);
 
+    /** Adds options to each node's command, before the first start. */
+    final void secure(List<String> options, Credentials ofClients) {
+        securityOptions = List.copyOf(options);
+        credentials = ofClients;
+    }
+
+    final Credentials credentials() {
+        return credentials;
+    }
+
     final List<String> nodes() {
         return nodes;
     }
@@ -113,10 +126,10 @@ abstract class BenchCluster implements AutoCloseable {
             return known;
         }
         Path home = Files.createDirectories(directory.resolve(node));
+        List<String> words = new ArrayList<>(command(node, home.resolve("data")));
+        words.addAll(securityOptions);
         NodeProcess made = new LocalProcess(
-                new NodeProcess.Spec(
-                        node, command(node, home.resolve("data")), environment(), home, home.resolve("node.log")),
-                guard);
+                new NodeProcess.Spec(node, words, environment(), home, home.resolve("node.log")), guard);
         processes.put(node, made);
         return made;
     }
@@ -171,8 +184,8 @@ abstract class BenchCluster implements AutoCloseable {
     }
 
     /** The body of the response to a request on a new connection; null unless its status is 200. */
-    static @Nullable String ask(InetSocketAddress node, byte[] request, Duration timeout) {
-        try (Wire wire = new Wire(node, timeout)) {
+    final @Nullable String ask(InetSocketAddress node, byte[] request, Duration timeout) {
+        try (Wire wire = new Wire(node, timeout, credentials)) {
             return wire.exchange(request) == 200 ? wire.body() : null;
         } catch (IOException down) {
             return null;
@@ -180,7 +193,7 @@ abstract class BenchCluster implements AutoCloseable {
     }
 
     /** The same within a second, and empty for no answer. */
-    static String ask(InetSocketAddress node, byte[] request) {
+    final String ask(InetSocketAddress node, byte[] request) {
         return Objects.requireNonNullElse(ask(node, request, Duration.ofSeconds(1)), "");
     }
 }

@@ -64,15 +64,15 @@ final class EtcdCluster extends BenchCluster {
 
     @Override
     List<String> command(String node, Path data) {
-        String client = "http://" + NodeCommandLine.text(httpOf(node));
-        String peer = "http://" + NodeCommandLine.text(peerOf(node));
+        String client = credentials().scheme() + NodeCommandLine.text(httpOf(node));
+        String peer = credentials().scheme() + NodeCommandLine.text(peerOf(node));
         List<String> words =
                 new ArrayList<>(List.of(program.toString(), "--name", node, "--data-dir", data.toString()));
         words.addAll(List.of("--listen-client-urls", client, "--advertise-client-urls", client));
         words.addAll(List.of("--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer));
         words.addAll(List.of("--initial-cluster-state", "new", "--log-level", "error", "--initial-cluster"));
         words.add(nodes().stream()
-                .map(other -> other + "=http://" + NodeCommandLine.text(peerOf(other)))
+                .map(other -> other + "=" + credentials().scheme() + NodeCommandLine.text(peerOf(other)))
                 .collect(Collectors.joining(",")));
         return words;
     }
@@ -105,9 +105,12 @@ final class EtcdCluster extends BenchCluster {
     Session session(String protocol, Operation operation, String node) throws IOException {
         InetSocketAddress address = httpOf(node);
         if (protocol.equals(GRPC)) {
-            return new EtcdGrpc(address, operation, value);
+            return new EtcdGrpc(address, operation, value, credentials().authority());
         }
-        return session(new Wire(address, ANSWER), key -> request(operation, key, address), status -> status == 200);
+        return session(
+                new Wire(address, ANSWER, credentials()),
+                key -> request(operation, key, address),
+                status -> status == 200);
     }
 
     private byte[] request(Operation operation, int key, InetSocketAddress address) {

@@ -7,15 +7,20 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ChannelCredentials;
+import org.apache.ratis.thirdparty.io.grpc.InsecureChannelCredentials;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.grpc.TlsChannelCredentials;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of etcd's native interface over a connection of its own. The two messages it sends have three fields between
@@ -42,9 +47,15 @@ final class EtcdGrpc implements Session {
     private final Operation operation;
     private final byte[] value;
 
-    EtcdGrpc(InetSocketAddress address, Operation operation, byte[] value) {
-        this.channel = NettyChannelBuilder.forAddress(address)
-                .usePlaintext()
+    EtcdGrpc(InetSocketAddress address, Operation operation, byte[] value, @Nullable Path authority)
+            throws IOException {
+        ChannelCredentials credentials = authority == null
+                ? InsecureChannelCredentials.create()
+                : TlsChannelCredentials.newBuilder()
+                        .trustManager(authority.toFile())
+                        .build();
+        this.channel = NettyChannelBuilder.forAddress(address, credentials)
+                .overrideAuthority(address.getAddress().getHostAddress())
                 // Answers go straight to the thread that waits for them.
                 .directExecutor()
                 .build();

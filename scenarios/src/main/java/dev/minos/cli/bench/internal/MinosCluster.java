@@ -92,7 +92,7 @@ class MinosCluster extends BenchCluster {
     Session session(String protocol, Operation operation, String node) throws IOException {
         InetSocketAddress address = httpOf(node);
         IntPredicate isServed = status -> status == 200 || (status == 404 && operation != Operation.WRITE);
-        return session(new Wire(address, ANSWER), key -> request(operation, key, address), isServed);
+        return session(new Wire(address, ANSWER, credentials()), key -> request(operation, key, address), isServed);
     }
 
     private byte[] request(Operation operation, int key, InetSocketAddress address) {

@@ -12,14 +12,18 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 /** Sends requests to one Minos node, from several clients at once. Any response but 200 is an error. */
-record Requests(InetSocketAddress node) {
+record Requests(InetSocketAddress node, Credentials credentials) {
     static final int CLIENTS = 32;
 
     record Request(String method, String path, String body) {}
 
+    Requests(InetSocketAddress node) {
+        this(node, Credentials.NONE);
+    }
+
     /** Returns the body of the response. */
     String send(String method, String path, String body) throws IOException {
-        try (Wire wire = new Wire(node, BenchCluster.PATIENCE)) {
+        try (Wire wire = new Wire(node, BenchCluster.PATIENCE, credentials)) {
             return send(wire, new Request(method, path, body));
         }
     }
@@ -51,7 +55,7 @@ record Requests(InetSocketAddress node) {
     private void sendWhile(IntPredicate goOn, IntFunction<Request> requests) throws IOException, InterruptedException {
         AtomicInteger next = new AtomicInteger();
         InParallel.forEach(Collections.nCopies(CLIENTS, node), address -> {
-            try (Wire wire = new Wire(address, BenchCluster.PATIENCE)) {
+            try (Wire wire = new Wire(address, BenchCluster.PATIENCE, credentials)) {
                 for (int number = next.getAndIncrement(); goOn.test(number); number = next.getAndIncrement()) {
                     send(wire, requests.apply(number));
                 }

@@ -18,6 +18,7 @@ import java.util.Locale;
 final class Wire implements AutoCloseable {
     private static final byte[] END_OF_HEAD = {'\r', '\n', '\r', '\n'};
 
+    private final Credentials credentials;
     private final Socket socket;
     private final InputStream in;
     private byte[] buffer = new byte[16 << 10];
@@ -26,7 +27,12 @@ final class Wire implements AutoCloseable {
     private String body = "";
 
     Wire(InetSocketAddress address, Duration timeout) throws IOException {
-        socket = new Socket();
+        this(address, timeout, Credentials.NONE);
+    }
+
+    Wire(InetSocketAddress address, Duration timeout, Credentials credentials) throws IOException {
+        this.credentials = credentials;
+        socket = credentials.sockets().createSocket();
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) timeout.toMillis());
@@ -50,7 +56,7 @@ final class Wire implements AutoCloseable {
 
     /** Sends a request and takes the whole answer; its status. */
     int exchange(byte[] request) throws IOException {
-        socket.getOutputStream().write(request);
+        socket.getOutputStream().write(credentials.authorize(request));
         int end = endOfHead();
         String head = new String(buffer, from, end - from, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         int status = Integer.parseInt(head, 9, 12, 10);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 /**
  * Measures single nodes, which {@code ./minos} starts. {@code watches COUNT} compares the delay of a change with etcd's, 5 s
  * after a rollout. {@code quota MIB VALUE_BYTES} compares overwrites with and without a quota that is 95% full.
+ * {@code reconnects COUNT...} compares the return of watches over TLS after a restart, in {@code -Drounds} rounds.
  */
 public final class BurstsBench {
     private static final List<String> LAUNCHER =
@@ -34,8 +36,13 @@ public final class BurstsBench {
                 System.out.printf("ratio of the medians after the rollout: %.2f%n", ours / etcd);
             } else if (arguments.length == 3 && arguments[0].equals("quota")) {
                 quota(directory.path(), Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
+            } else if (arguments.length > 1 && arguments[0].equals("reconnects")) {
+                reconnects(
+                        directory.path(),
+                        Stream.of(arguments).skip(1).map(Integer::valueOf).toList());
             } else {
-                throw new IllegalArgumentException("The arguments are 'watches COUNT' or 'quota MIB VALUE_BYTES'.");
+                throw new IllegalArgumentException(
+                        "The arguments are 'watches COUNT', 'reconnects COUNT...' or 'quota MIB VALUE_BYTES'.");
             }
         }
     }
@@ -44,6 +51,50 @@ public final class BurstsBench {
         List<String> program =
                 Stream.concat(LAUNCHER.stream(), Stream.of(options)).toList();
         return new MinosCluster(1, Files.createTempDirectory(parent, "minos"), new byte[0], program);
+    }
+
+    private static void reconnects(Path directory, List<Integer> counts) throws Exception {
+        Secrets secrets = Secrets.create(directory);
+        try (BenchCluster minos = minos(directory);
+                BenchCluster etcd = new EtcdCluster(1, directory, new byte[0])) {
+            for (BenchCluster cluster : List.of(minos, etcd)) {
+                secrets.protect(cluster);
+                cluster.start();
+                // Warms the clients. The nodes are restarted for each measurement.
+                new Reconnects(cluster, 1000).atOnce();
+            }
+            System.out.println("| watches | store | seconds until all are back | longest write, s | failed writes |");
+            for (int count : counts) {
+                List<Reconnects.Figures> ours = new ArrayList<>();
+                List<Reconnects.Figures> theirs = new ArrayList<>();
+                for (int round = 0; round < Integer.getInteger("rounds", 3); round++) {
+                    ours.add(new Reconnects(minos, count).atOnce());
+                    theirs.add(new Reconnects(etcd, count).atOnce());
+                }
+                double ratio = printRow(count, "Minos", ours) / printRow(count, etcd.version(), theirs);
+                System.out.printf("| %,d | ratio | **%.2f** | | |%n", count, ratio);
+            }
+            for (int count : counts) {
+                printRow(count, "Minos, one Java client", List.of(new Reconnects(minos, count).ofJavaClient(secrets)));
+            }
+        }
+    }
+
+    /** Returns the median of the seconds. */
+    private static double printRow(int count, String store, List<Reconnects.Figures> rounds) {
+        Spread seconds =
+                new Spread(rounds.stream().map(Reconnects.Figures::seconds).toList());
+        System.out.printf(
+                "| %,d | %s | %s | %.2f | %d |%n",
+                count,
+                store,
+                seconds.text("%.1f"),
+                rounds.stream()
+                        .mapToDouble(Reconnects.Figures::longestWriteSeconds)
+                        .max()
+                        .orElseThrow(),
+                rounds.stream().mapToInt(Reconnects.Figures::failedWrites).sum());
+        return seconds.median();
     }
 
     private static double delayMillis(BenchCluster cluster, int count) throws Exception {

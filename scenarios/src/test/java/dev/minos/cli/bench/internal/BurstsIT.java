@@ -3,41 +3,76 @@ package dev.minos.cli.bench.internal;
 import static dev.minos.cli.bench.internal.BurstsBench.metric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.cli.bench.internal.Requests.Request;
+import dev.minos.fault.Tools;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An overload must not outlast its cause. The steady load of a registry goes on during and after each burst. */
 @TakesLong
 @Timeout(600)
 final class BurstsIT {
     private static final int SERVICES = 5000;
+    private static final int DESCRIPTORS = 10_240;
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
-    @Test
-    void theBacklogDrainsAfterABurstOfEachKind(@TempDir Path directory) throws Exception {
-        try (MinosCluster cluster = new MinosCluster(1, directory, new byte[0]) {
+    private static MinosCluster node(Path directory) throws IOException {
+        return new MinosCluster(1, directory, new byte[0]) {
             @Override
             List<String> command(String node, Path data) {
-                return Stream.concat(super.command(node, data).stream(), Stream.of("--quota", "64MiB"))
-                        .toList();
+                List<String> words =
+                        new ArrayList<>(List.of("sh", "-c", "ulimit -n " + DESCRIPTORS + " && exec \"$@\"", "sh"));
+                words.addAll(super.command(node, data));
+                words.addAll(List.of("--quota", "64MiB"));
+                return words;
             }
-        }) {
+        };
+    }
+
+    private static Secrets protect(BenchCluster cluster, Path directory) throws Exception {
+        assumeTrue(Tools.find("openssl").isPresent(), "openssl is not installed");
+        Secrets secrets = Secrets.create(directory);
+        secrets.protect(cluster);
+        return secrets;
+    }
+
+    @Test
+    void theWatchesOfTheJavaClientReturnToARestartedNodeWithTls(@TempDir Path directory) throws Exception {
+        try (MinosCluster cluster = node(directory)) {
+            Secrets secrets = protect(cluster, directory);
             cluster.start();
-            Requests requests = new Requests(cluster.httpOf("n1"));
+            assertEquals(0, new Reconnects(cluster, 1000).ofJavaClient(secrets).failedWrites());
+        }
+    }
+
+    @ParameterizedTest(name = "with TLS and tokens: {0}")
+    @ValueSource(booleans = {false, true})
+    void theBacklogDrainsAfterABurstOfEachKind(boolean isSecure, @TempDir Path directory) throws Exception {
+        try (MinosCluster cluster = node(directory)) {
+            if (isSecure) {
+                protect(cluster, directory);
+            }
+            cluster.start();
+            Requests requests = new Requests(cluster.httpOf("n1"), cluster.credentials());
             try (WatchedServices services = new WatchedServices(cluster, SERVICES)) {
                 services.rollOut();
                 services.rollOut();
@@ -49,7 +84,14 @@ final class BurstsIT {
                 services.connect();
                 awaitDrained("reconnects", services, requests);
 
-                blockingQueries(services, requests);
+                silentConnections(requests);
+                awaitDrained("connections beyond the limit", services, requests);
+
+                excessWatches(cluster, requests);
+                awaitDrained("watches beyond the limit", services, requests);
+                assertTrue(Files.readString(directory.resolve("n1/node.log")).contains("overloaded (waiting)"));
+
+                blockingQueries(cluster, services, requests);
                 awaitDrained("blocking queries", services, requests);
 
                 requests.sendAll(3000, n -> new Request("POST", "/lease?ttl=3s", ""));
@@ -75,26 +117,52 @@ final class BurstsIT {
     }
 
     /** Only the rollout changes the keys of these queries, and each must be answered long before its wait is over. */
-    private static void blockingQueries(WatchedServices services, Requests requests) throws IOException {
+    private static void blockingQueries(BenchCluster cluster, WatchedServices services, Requests requests)
+            throws IOException {
         long index = (long) metric(requests, "minos_applied_index");
-        List<Socket> queries = new ArrayList<>();
-        try {
-            for (int i = 0; i < 2000; i++) {
-                Socket query =
-                        new Socket(requests.node().getAddress(), requests.node().getPort());
-                queries.add(query);
-                query.setSoTimeout((int) DRAIN.toMillis());
-                String path = "/v1/kv/svc/" + i + "/weight?recurse&wait=10m&index=" + index;
-                query.getOutputStream().write(Wire.request("GET", path, requests.node(), "", new byte[0]));
-            }
+        try (Streams streams = new Streams(cluster)) {
+            List<Streams.Stream> queries = IntStream.range(0, 2000)
+                    .mapToObj(i -> "/v1/kv/svc/" + i + "/weight?recurse&wait=10m&index=" + index)
+                    .map(path -> streams.send("GET", path, "", text -> {}))
+                    .toList();
+            Await.until(
+                    "the queries to wait",
+                    DRAIN,
+                    () -> metric(requests, "minos_waiting_requests") == SERVICES + queries.size());
             services.rollOut();
-            for (Socket query : queries) {
-                assertEquals("HTTP/1.1 200", new String(query.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            queries.forEach(query -> assertEquals(200, query.status().join()));
+        }
+    }
+
+    private static void silentConnections(Requests requests) throws IOException {
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int i = SERVICES; i < DESCRIPTORS; i++) {
+                sockets.add(
+                        new Socket(requests.node().getAddress(), requests.node().getPort()));
             }
+            requests.send("GET", "/health", "");
+            assertTrue(metric(requests, "minos_refusals_total{reason=\"unused\"}") > 0);
         } finally {
-            for (Socket query : queries) {
-                query.close();
+            for (Socket socket : sockets) {
+                socket.close();
             }
+        }
+    }
+
+    private static void excessWatches(BenchCluster cluster, Requests requests) throws IOException {
+        long room = (long) metric(requests, "minos_waiting_requests_limit") - SERVICES;
+        try (Streams streams = new Streams(cluster)) {
+            List<Streams.Stream> watches = LongStream.range(0, room + 500)
+                    .mapToObj(i -> streams.watch("idle/" + i, "", text -> {}))
+                    .toList();
+            assertEquals(
+                    Map.of(200, room, 503, 500L),
+                    watches.stream()
+                            .collect(Collectors.groupingBy(
+                                    watch -> watch.status().join(), Collectors.counting())));
+            requests.send("GET", "/health", "");
+            requests.send("PUT", "/key/beside", "v");
         }
     }
 

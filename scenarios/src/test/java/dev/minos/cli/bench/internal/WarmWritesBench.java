@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Minos, optionally followed by a comma and options for its JVM. The system properties are {@code warm-up}, in seconds,
  * {@code rounds}, and {@code results}, a file that gets every measurement of puts. {@code -Dregistry=true} adds the
  * measurements of {@link RegistryLoads}, {@code -Dwatch-rounds=0} omits those of watches, and
- * {@code -Dclients=1,64} selects the columns.
+ * {@code -Dclients=1,64} selects the columns. {@code -Dtls=true} measures the puts of Minos and etcd with TLS on both ports.
  */
 public final class WarmWritesBench {
     private static final int NODES = 3;
@@ -40,6 +40,9 @@ public final class WarmWritesBench {
                     Path home = Files.createTempDirectory(directory.path(), "store");
                     BenchCluster cluster = cluster(store, home);
                     clusters.add(cluster);
+                    if (Boolean.getBoolean("tls")) {
+                        Secrets.create(home).protect(cluster);
+                    }
                     cluster.start();
                     warm(cluster);
                     if (Boolean.getBoolean("registry") && !store.equals("consul")) {
@@ -143,7 +146,8 @@ public final class WarmWritesBench {
 
         @Override
         List<String> protocols() {
-            return ConsulCluster.leaderAccordingTo(httpOf("n1")).isEmpty()
+            return Boolean.getBoolean("tls")
+                            || ConsulCluster.leaderAccordingTo(httpOf("n1")).isEmpty()
                     ? List.of("/key/")
                     : List.of("/key/", ConsulCluster.API);
         }

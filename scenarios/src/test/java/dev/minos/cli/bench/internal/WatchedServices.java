@@ -3,13 +3,8 @@ package dev.minos.cli.bench.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minos.cli.bench.internal.targets.Spread;
-import dev.minos.fault.internal.support.InParallel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -37,28 +32,32 @@ final class WatchedServices implements AutoCloseable {
     private final InetSocketAddress node;
     private final boolean isEtcd;
     private final List<Service> services;
-    private final Selector selector = Selector.open();
+    private final Streams streams;
     private final Wire wire;
     private final Queue<Double> delaysMillis = new ConcurrentLinkedQueue<>();
-    private final List<FutureTask<Boolean>> tasks =
-            List.of(new FutureTask<>(this::read), new FutureTask<>(this::write));
+    private final FutureTask<Boolean> writer = new FutureTask<>(this::write);
     private volatile boolean isClosed;
 
     WatchedServices(BenchCluster cluster, int count) throws IOException {
         this.node = cluster.httpOf("n1");
         this.isEtcd = cluster instanceof EtcdCluster;
-        this.wire = new Wire(node, BenchCluster.PATIENCE);
+        this.wire = new Wire(node, BenchCluster.PATIENCE, cluster.credentials());
+        this.streams = new Streams(cluster);
         this.services = IntStream.range(0, count).mapToObj(Service::new).toList();
         connect();
-        tasks.forEach(task -> new Thread(task, "minos-bench-services").start());
+        new Thread(writer, "minos-bench-services").start();
     }
 
-    /** Opens the watches that are closed. On Minos, they resume. */
+    /** Opens the watches that are closed, all at once. On Minos, they resume. */
     void connect() throws IOException {
-        InParallel.forEach(services, 8, Service::connect);
+        for (Streams.Stream stream : services.stream().map(Service::connect).toList()) {
+            if (stream.status().join() != 200) {
+                throw new IOException("A watch got " + stream.status().join() + ".");
+            }
+        }
     }
 
-    void disconnect(int count) throws IOException {
+    void disconnect(int count) {
         for (Service service : services.subList(0, count)) {
             service.disconnect();
         }
@@ -77,11 +76,10 @@ final class WatchedServices implements AutoCloseable {
     Spread delaysMillis(Duration time) throws InterruptedException, ExecutionException {
         delaysMillis.clear();
         TimeUnit.NANOSECONDS.sleep(time.toNanos());
-        for (FutureTask<Boolean> task : tasks) {
-            if (task.isDone()) {
-                task.get();
-            }
+        if (writer.isDone()) {
+            writer.get();
         }
+        services.forEach(Service::check);
         return new Spread(List.copyOf(delaysMillis));
     }
 
@@ -119,40 +117,27 @@ final class WatchedServices implements AutoCloseable {
         }
     }
 
-    private boolean read() throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate(64 << 10);
-        while (!isClosed) {
-            selector.select(20);
-            for (SelectionKey key : selector.selectedKeys()) {
-                ((Service) key.attachment()).read(buffer.clear());
-            }
-            selector.selectedKeys().clear();
-        }
-        return true;
-    }
-
     private byte[] request(String method, String path, String json) {
         return Wire.request(method, path, node, "", json.replace('\'', '"').getBytes(UTF_8));
     }
 
     private String text(String plain) {
-        return isEtcd ? Base64.getEncoder().encodeToString(plain.getBytes(UTF_8)) : plain;
+        return isEtcd ? Streams.base64(plain) : plain;
     }
 
     @Override
     public void close() throws IOException {
         isClosed = true;
-        try (selector;
-                wire) {
-            disconnect(services.size());
-        }
+        streams.close();
+        wire.close();
     }
 
     private final class Service {
         final String name;
         int sent;
         volatile int received;
-        private @Nullable SocketChannel channel;
+        private volatile @Nullable String violation;
+        private Streams.@Nullable Stream stream;
         private String unread = "";
         private String resume = "";
 
@@ -160,39 +145,29 @@ final class WatchedServices implements AutoCloseable {
             this.name = "svc/" + number;
         }
 
-        synchronized void connect() throws IOException {
-            if (channel != null) {
-                return;
+        synchronized Streams.Stream connect() {
+            if (stream == null) {
+                unread = "";
+                stream = streams.watch(name, resume, this::read);
             }
-            SocketChannel opened = SocketChannel.open(node);
-            channel = opened;
-            opened.socket().setSoLinger(true, 0);
-            opened.socket().setSoTimeout((int) BenchCluster.PATIENCE.toMillis());
-            String range =
-                    "{'create_request':{'key':'%s','range_end':'%s'}}".formatted(text(name + "/"), text(name + "0"));
-            opened.write(ByteBuffer.wrap(
-                    isEtcd
-                            ? request("POST", "/v3/watch", range)
-                            : request("GET", "/watch?prefix=" + name + "/" + resume, "")));
-            unread = new String(opened.socket().getInputStream().readNBytes(12), UTF_8);
-            if (!unread.equals("HTTP/1.1 200")) {
-                throw new IOException("The watch of " + name + " got " + unread + ".");
-            }
-            opened.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
+            return stream;
         }
 
-        synchronized void disconnect() throws IOException {
-            if (channel != null) {
-                channel.close();
-                channel = null;
+        void disconnect() {
+            if (stream != null) {
+                stream.channel().close().syncUninterruptibly();
+                stream = null;
             }
         }
 
-        synchronized void read(ByteBuffer buffer) throws IOException {
-            if (channel != null && channel.read(buffer) < 0) {
-                throw new IOException("The watch of " + name + " ended.");
+        void check() {
+            if (violation != null || (stream != null && !stream.channel().isOpen())) {
+                throw new AssertionError("The watch of " + name + " " + (violation == null ? "ended." : violation));
             }
-            unread += new String(buffer.array(), buffer.arrayOffset(), buffer.position(), UTF_8);
+        }
+
+        synchronized void read(String text) {
+            unread += text;
             int end = unread.lastIndexOf(isEtcd ? "\n" : "\n\n") + 1;
             String whole = unread.substring(0, end);
             unread = unread.substring(end);
@@ -205,8 +180,7 @@ final class WatchedServices implements AutoCloseable {
                 String[] words = (isEtcd ? new String(Base64.getDecoder().decode(value), UTF_8) : value).split(" ", -1);
                 int number = Integer.parseInt(words[0]);
                 if (number != received + 1) {
-                    throw new IOException(
-                            "The watch of " + name + " got change " + number + " after " + received + ".");
+                    violation = "got change " + number + " after " + received + ".";
                 }
                 received = number;
                 delaysMillis.add((System.nanoTime() - Long.parseLong(words[1])) / 1e6);
