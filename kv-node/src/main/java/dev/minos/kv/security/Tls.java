@@ -1,19 +1,19 @@
 package dev.minos.kv.security;
 
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
-import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2SecurityUtil;
-import java.util.stream.Stream;
 import dev.minos.kv.internal.pem.CertificateChain;
 import dev.minos.kv.internal.pem.PemFile;
 import dev.minos.kv.internal.pem.PemManagers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2SecurityUtil;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +57,15 @@ public record Tls(Path certificate, Path key, Path authority, X509KeyManager key
     public GrpcTlsConfig mutual() {
         GrpcTlsConfig.Builder config = GrpcTlsConfig.newBuilder();
         if (System.getProperty("java.vm.info", "").contains("emulated-client")) {
-            // Only the optimizing compiler uses the processor's AES instructions. Without it, ChaCha20 is five times as fast.
-            config.setCipherSuites(Stream.concat(Stream.of("TLS_CHACHA20_POLY1305_SHA256"), Http2SecurityUtil.CIPHERS.stream()).distinct().toList()).setCipherSuiteFilter(SupportedCipherSuiteFilter.INSTANCE);
+            // Only the optimizing compiler uses the processor's AES instructions. Without it, ChaCha20 is five times as
+            // fast.
+            config.setCipherSuites(
+                            Stream.concat(Stream.of("TLS_CHACHA20_POLY1305_SHA256"), Http2SecurityUtil.CIPHERS.stream())
+                                    .distinct()
+                                    .toList())
+                    .setCipherSuiteFilter(SupportedCipherSuiteFilter.INSTANCE);
         }
-        return config
-                .setKeyManager(keys)
+        return config.setKeyManager(keys)
                 .setTrustManager(trust)
                 .setMutualTls(true)
                 // Ratis' default, Netty's BoringSSL, completes no handshake with an Ed25519 certificate.

@@ -67,6 +67,7 @@ public final class Admission {
         private StreamConnection channel;
         private long evictableNanos;
         private boolean hasSlot;
+        private boolean isWaiting;
         private boolean isStatusDue;
 
         private Connection(StreamConnection socket) {
@@ -132,7 +133,8 @@ public final class Admission {
         }
         if (priority == Priority.WAITING) {
             waiting++;
-            after(exchange, () -> waiting--);
+            connection.isWaiting = true;
+            after(exchange, () -> endWait(connection));
         }
         exchange.putAttachment(Refusals.KEY, refusals);
         return null;
@@ -188,7 +190,15 @@ public final class Admission {
 
     private synchronized void closed(Connection connection) {
         open.remove(connection.channel);
+        endWait(connection);
         release(connection);
+    }
+
+    private void endWait(Connection connection) {
+        if (connection.isWaiting) {
+            connection.isWaiting = false;
+            waiting--;
+        }
     }
 
     private void release(Connection connection) {

@@ -9,13 +9,14 @@ import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xnio.Buffers;
 import org.xnio.IoUtils;
 import org.xnio.OptionMap;
@@ -33,6 +34,7 @@ import org.xnio.ssl.SslConnection;
  * spend all its time on clients that are about to give up, and health checks would wait behind them.
  */
 final class Handshakes implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Handshakes.class);
     private static final int THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     private static final int HELLO_BYTES = 4 << 10;
     private static final ThreadLocal<ByteBuffer> SCRATCH = ThreadLocal.withInitial(() -> ByteBuffer.allocate(32 << 10));
@@ -96,7 +98,9 @@ final class Handshakes implements AutoCloseable {
                     secured.accept(wrap(socket, engine, hello));
                 }
             });
-        } catch (IOException | RejectedExecutionException brokenOrStopping) {
+        } catch (IOException | RuntimeException e) {
+            // As in Undertow: an engine may throw anything for malformed input.
+            log.debug("a TLS handshake failed", e);
             IoUtils.safeClose(socket);
         }
     }
