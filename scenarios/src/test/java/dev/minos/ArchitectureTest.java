@@ -107,6 +107,7 @@ final class ArchitectureTest {
             "scenario.internal.shrink",
             // The search has no public API, and its page looks like a report.
             "search.internal",
+            "search.internal.crash",
             "scenario.internal.generate",
             "report.internal.html",
             "scenario.internal.output.JUnitXml",

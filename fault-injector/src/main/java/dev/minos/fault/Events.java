@@ -29,6 +29,9 @@ public interface Events {
         return null;
     }
 
+    /** Hears that the injection of a fault begins. */
+    default void injecting(Fault fault) {}
+
     /** Counts writes that are invoked and acknowledged from now on. */
     default LongSupplier countWrites() {
         return () -> 0;

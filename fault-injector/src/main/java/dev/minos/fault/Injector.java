@@ -67,6 +67,14 @@ public final class Injector implements AutoCloseable {
         supervisor.catchUp();
     }
 
+    List<String> nodes() {
+        return cluster.nodes();
+    }
+
+    boolean areAllNodesDown() {
+        return supervisor.areAllNodesDown();
+    }
+
     Events events() {
         return events;
     }
@@ -98,6 +106,7 @@ public final class Injector implements AutoCloseable {
     Injection inject(Fault intent, Random chance, List<String> named, FaultLog.@Nullable Armed armed, Runnable struck) {
 
         int id = ids.incrementAndGet();
+        events.injecting(intent);
         Fault fault = intent;
         String problem = Services.problem(intent, cluster.services());
         try {

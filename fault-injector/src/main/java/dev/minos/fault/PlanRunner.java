@@ -167,7 +167,9 @@ public final class PlanRunner {
                     return;
                 }
                 due.countDown();
-                if (step.trigger() != null) {
+                if (step.trigger() != null && step.trigger().writes() > 0) {
+                    strikeAfterWrites(step.trigger());
+                } else if (step.trigger() != null) {
                     strikeOn(step.trigger());
                 } else if (replaced.isEmpty()) {
                     takeTurn();
@@ -225,6 +227,23 @@ public final class PlanRunner {
             beforehand.accept(step.fault());
             if (!isOver.getAsBoolean()) {
                 hold(inject(null));
+            }
+        }
+
+        /** A store may refuse writes after a fault, so the step strikes at the limit too. */
+        private void strikeAfterWrites(Trigger trigger) {
+            long armedNanos = injector.nanos();
+            long deadline = System.nanoTime() + bounds.limit(trigger).toNanos();
+            LongSupplier writes = injector.events().countWrites();
+            isArmed = true;
+            injector.awaitRestarts();
+            BooleanSupplier isDue = () -> writes.getAsLong() >= trigger.writes()
+                    || System.nanoTime() - deadline > 0
+                    || injector.areAllNodesDown();
+            if (await(isDue) && await(System.nanoTime() + trigger.delay().toNanos())) {
+                beforehand.accept(step.fault());
+                named = named.isEmpty() ? injector.nodes().subList(0, 1) : named;
+                hold(inject(new FaultLog.Armed(trigger, armedNanos, named.get(0))));
             }
         }
 

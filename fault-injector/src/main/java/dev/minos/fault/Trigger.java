@@ -2,6 +2,7 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.fault.internal.support.NthFile;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -9,18 +10,20 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The event for which a fault waits, written as {@code EVENT [after DELAY] [within LIMIT]}.
  *
  * @param argument the regular expression of {@code log}, the operation, glob and context of {@code file}, or {@code received}
- *     for a {@code snapshot} that the node gets from another; otherwise empty
+ *     for a {@code snapshot} that the node gets from another, or the number of a {@code write}; otherwise empty
  * @param delay from the event to the fault
  * @param limit how long the event is awaited; null for as long as the fault phase lasts
  */
@@ -87,6 +90,11 @@ public record Trigger(
                 + (limit == null ? "" : " within " + Durations.text(limit));
     }
 
+    /** The N of {@code write N}, which fires at its limit too; 0 for any other trigger. */
+    public int writes() {
+        return event == Event.WRITE && !argument.isEmpty() ? Integer.parseInt(argument) : 0;
+    }
+
     /** What must be set up before the nodes start for the event to be visible. */
     public Set<Need> needs() {
         return event == Event.FILE ? Set.of(Need.DISK) : Set.of();
@@ -105,6 +113,9 @@ public record Trigger(
             if (event == Event.FILE) {
                 return fileMatcher(argument);
             }
+            if (event == Event.WRITE && argument.matches("[1-9]\\d{0,8}")) {
+                return any -> true;
+            }
             if (event == Event.SNAPSHOT && argument.equals("received")) {
                 return SnapshotReceipts::isReceipt;
             }
@@ -112,7 +123,8 @@ public record Trigger(
                 throw new IllegalArgumentException(
                         event == Event.LOG
                                 ? "'log' needs a regular expression"
-                                : "expected '" + event.text() + (event == Event.SNAPSHOT ? " [received]" : "")
+                                : "expected '" + event.text()
+                                        + (event == Event.SNAPSHOT ? " [received]" : event == Event.WRITE ? " [N]" : "")
                                         + " [after DELAY] [within LIMIT]', not '" + event.text() + " " + argument
                                         + "'");
             }
@@ -124,9 +136,12 @@ public record Trigger(
     }
 
     private static Predicate<String> fileMatcher(String argument) {
-        List<String> words = LinkPattern.words(argument);
+        Optional<NthFile> nth = NthFile.parse(argument);
+        List<String> words = LinkPattern.words(nth.map(NthFile::step).orElse(argument));
         int split = words.size() > 2 && words.get(2).equals(FileStep.FOLLOWING) ? 2 : words.indexOf(FileStep.FOLLOWING);
-        if (split < 0 && !argument.startsWith("write") && !argument.startsWith("truncate")) {
+        if (split < 0
+                && nth.isEmpty()
+                && Stream.of("write", "truncate", FileStep.READ).noneMatch(argument::startsWith)) {
             return operationMatcher(words, argument);
         }
         List<String> masked = words.stream().map(FileStep::withoutNumbers).toList();
@@ -146,9 +161,12 @@ public record Trigger(
     }
 
     private static Predicate<String> operationMatcher(List<String> words, String argument) {
-        if (words.isEmpty() || words.size() > 2 || !FileStep.OPERATIONS.contains(words.get(0))) {
+        if (words.isEmpty()
+                || words.size() > 2
+                || !(FileStep.OPERATIONS.contains(words.get(0)) || words.get(0).equals(FileStep.READ))) {
             throw new IllegalArgumentException("expected 'file " + String.join("|", FileStep.OPERATIONS)
-                    + " [GLOB] [following start|OPERATION [GLOB]]', not '" + ("file " + argument).strip() + "'");
+                    + "|read [GLOB] [following start|OPERATION [GLOB]] [in file N [since restart]]', not '"
+                    + ("file " + argument).strip() + "'");
         }
         String prefix = words.get(0) + " ";
         PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + (words.size() == 2 ? words.get(1) : "**"));

@@ -63,7 +63,7 @@ class CrashPointsIT {
             AtomicBoolean isReached = new AtomicBoolean();
             Effect effect = Fault.parse(fault).on(node);
             node.disk.steps().listen(seen -> {
-                boolean holds = seen.text().equals(step) && isReached.compareAndSet(false, true);
+                boolean holds = seen.step().text().equals(step) && isReached.compareAndSet(false, true);
                 return () -> holds;
             });
             node.process("n1").start();

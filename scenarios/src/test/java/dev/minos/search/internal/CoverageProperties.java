@@ -17,6 +17,7 @@ import dev.minos.scenario.internal.generate.Lag;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.search.internal.crash.Sweep;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -210,6 +211,7 @@ final class CoverageProperties {
                     .orElseThrow();
             episodes.failed(new ClusterUse(), failed, false);
             search(store, episodes, all -> all.size() == 5).stream()
+                    .filter(ran -> !(ran.episode().author() instanceof Sweep))
                     .flatMap(ran -> ran.scenarios().stream())
                     .forEach(part -> assertEquals(losesPower, part.timing().writeback()));
         }

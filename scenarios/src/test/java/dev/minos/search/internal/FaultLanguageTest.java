@@ -42,7 +42,8 @@ final class FaultLanguageTest {
             "SAVE|RESTORE", "No store promises to survive a node that returns with an old copy of its files.",
             "ADD", "It needs a spare node, and the healing of 'remove' adds a member too.",
             "Nice|Memory", "Neither can be undone in the user namespace that the disks need.",
-            "DiskFault.(glob|seed)|PowerFault.glob", "The episode's seed or the crash point selects the file.",
+            "DiskFault.(glob|seed)|PowerFault.glob|Faulty.glob",
+                    "The episode's seed or the crash point selects the file.",
             "Role.MINORITY(_THIRD)?",
                     "The search names the nodes of a minority, so that later steps can refer to them.");
 
@@ -82,6 +83,25 @@ final class FaultLanguageTest {
                 .collect(Collectors.toMap(family -> family, family -> ""));
 
         assertTrue(episodes(store, store, scope(store, others), 3).anyMatch(Scenario::breaks));
+    }
+
+    @Test
+    void episodesWithoutFaultsGetAtMostAThirdOfASearchOfOperations() throws IOException {
+        SearchedSystem system = SimulatedStore.PRIMARY.on(1);
+        Map<FaultFamily, String> others = Stream.of(FaultFamily.values())
+                .filter(family -> family != FaultFamily.ADMIN)
+                .collect(Collectors.toMap(family -> family, family -> ""));
+        Scope scope = new Scope(system, new Scope.Wish(WorkloadSource.builtIn(Catalogue::scenario), others, false));
+        List<CoverageProperties.Ran> all = CoverageProperties.search(
+                SimulatedStore.PRIMARY, new Episodes(system, scope, 1, new SearchRecord()), ran -> ran.size() == 60);
+
+        assertTrue(all.subList(0, 2).stream()
+                .anyMatch(ran -> ran.episode().fitted().breaks()));
+        assertEquals(
+                1.0 / 3,
+                CoverageProperties.millis(all, ran -> !ran.episode().fitted().breaks())
+                        / CoverageProperties.millis(all, any -> true),
+                0.07);
     }
 
     @Test

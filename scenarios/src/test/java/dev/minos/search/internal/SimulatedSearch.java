@@ -57,6 +57,7 @@ final class SimulatedSearch {
         RunResult result = results.get(0);
         RunEvents events = RunEvents.read(directory);
         String gap = episodes.ended(use, next, result, events, CrashRecord.read(directory), 1_000);
+        episodes.judged(next.drawn().draft(), CrashRecord.read(directory), result.conclusion());
         episodes.recorded(EpisodeResult.of(next, results, any -> true)
                 .entry(
                         episodes.profile(),

@@ -36,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,9 +105,15 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
             Plan.Step step = steps.get(id - 1);
             String line = step.fault().line();
             faults.append("""
-                    {"time": %d, "id": %d, "phase": "installed", "fault": "%s", "evidence": {"step": "%s"}}
+                    {"time": %d, "id": %d, "phase": "installed", "fault": "%s", "evidence": {"step": "%s"}%s}
                     """.formatted(
-                    id, id, line, step.trigger() == null ? "" : step.trigger().argument()));
+                    id,
+                    id,
+                    line,
+                    step.trigger() == null ? "" : step.trigger().argument().replace(" in file 1", ""),
+                    step.trigger() == null || !step.trigger().argument().contains(" in file ")
+                            ? ""
+                            : ", \"trigger\": {\"on\": \"" + step.trigger().text() + "\"}"));
             windows.add(new Window(
                     id,
                     line,
@@ -124,6 +131,8 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
         }
         overwrite(directory.resolve("faults.jsonl"), faults.toString());
         overwrite(directory.resolve(RunEvents.STEPS), hasDisks ? STEPS : "{}");
+        String calls = "{\"calls\": {\"fsync log following write log in file 1\": 1}}";
+        overwrite(directory.resolve(RunEvents.CALLS), "{\"phases\": " + Collections.nCopies(8, calls) + "}");
         overwrite(directory.resolve(RunEvents.TEMPLATES), "{\"has lost the lease of the group\": 1}");
         overwrite(directory.resolve(RunEvents.FILE), """
                 {"event": "new-leader", "time": %d}

@@ -17,12 +17,16 @@ final class ClusterUse {
     /** The settings were drawn for this election timeout, in milliseconds; 0 is the store's own. */
     long timeout;
 
+    /** Whether the cluster is that of the sweep, which no other strategy uses. */
+    boolean sweeps;
+
     int episodes;
     long millis;
 
     ClusterSettings begin(ClusterSettings drawn, long shortened) {
         settings = drawn;
         timeout = shortened;
+        sweeps = false;
         episodes = 0;
         millis = 0;
         return drawn;

@@ -8,6 +8,9 @@ import dev.minos.scenario.MinosVersion;
 import dev.minos.scenario.internal.failure.CrashKey;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.shrink.Rate;
+import dev.minos.search.internal.crash.Sweep;
+import dev.minos.search.internal.crash.SweepRecord;
+import dev.minos.search.internal.crash.Tour;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -23,7 +26,9 @@ public record Entry(
         @Nullable Scope scope,
         @Nullable Episode episode,
         @Nullable Finding finding,
-        @Nullable End end) {
+        @Nullable End end,
+        @Nullable Tour tour,
+        SweepRecord.@Nullable Attempt attempt) {
     /**
      * @param shard such as {@code 1/4}
      * @param continues the journals whose outcomes this one replaces; null in those of releases that wrote no {@link End}
@@ -53,6 +58,11 @@ public record Entry(
                     build,
                     known.entries().stream()
                             .collect(Collectors.toMap(KnownFindings.Known::name, KnownFindings.Known::reason)));
+        }
+
+        Sweep.Part partOfSweep() {
+            String[] numbers = shard.split("/", 2);
+            return new Sweep.Part(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]), build);
         }
 
         Start continuing(List<String> journals) {
@@ -299,22 +309,30 @@ public record Entry(
     }
 
     public static Entry of(Start start) {
-        return new Entry(start, null, null, null, null);
+        return new Entry(start, null, null, null, null, null, null);
     }
 
     public static Entry of(Scope scope) {
-        return new Entry(null, scope, null, null, null);
+        return new Entry(null, scope, null, null, null, null, null);
     }
 
     public static Entry of(Episode episode) {
-        return new Entry(null, null, episode, null, null);
+        return new Entry(null, null, episode, null, null, null, null);
     }
 
     public static Entry of(Finding finding) {
-        return new Entry(null, null, null, finding, null);
+        return new Entry(null, null, null, finding, null, null, null);
+    }
+
+    static Entry of(Tour tour) {
+        return new Entry(null, null, null, null, null, tour, null);
+    }
+
+    static Entry of(SweepRecord.Attempt attempt) {
+        return new Entry(null, null, null, null, null, null, attempt);
     }
 
     static Entry of(End end) {
-        return new Entry(null, null, null, null, end);
+        return new Entry(null, null, null, null, end, null, null);
     }
 }

@@ -12,6 +12,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
+import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Bystander;
@@ -42,6 +43,8 @@ import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.search.internal.crash.CrashPoints;
 import dev.minos.search.internal.crash.DiskErrors;
+import dev.minos.search.internal.crash.Sweep;
+import dev.minos.search.internal.crash.SweepRecord;
 import dev.minos.system.Capability;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,6 +52,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +73,12 @@ final class Episodes {
     private final FailoverProbe probe;
     private final TimeoutTrial trial;
     private final Bursts bursts = new Bursts();
+    private final Sweep sweep;
+
+    /** What the sweep has yet to write to the journal. */
+    private final List<Entry> sweepEntries = new ArrayList<>();
+
+    private boolean hasTour;
     private StoreProfile profile;
     private boolean hasProbed;
     volatile boolean hasRandomFaults;
@@ -78,6 +88,12 @@ final class Episodes {
     private boolean hasFailedAtPowerLoss;
 
     Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier) {
+        this(system, scope, seed, earlier, Sweep.Part.WHOLE);
+    }
+
+    Episodes(SearchedSystem system, Scope scope, long seed, SearchRecord earlier, Sweep.Part part) {
+        this.sweep = scope.sweep(part);
+        sweep.resume(earlier.sweeps());
         this.system = system;
         this.scope = scope;
         this.generator = new Generator(scope.repertoire(), seed);
@@ -99,6 +115,7 @@ final class Episodes {
                 new Lag(),
                 new Bystander(),
                 new Chains(),
+                sweep,
                 crashPoints,
                 new DiskErrors(scope.crashRules().operations()),
                 combinations,
@@ -106,7 +123,7 @@ final class Episodes {
                 new Upgrades(scope.upgrades())));
         boolean isAlone = scope.crashRules().isAlone();
         boolean isSharded = system.capabilities().contains(Capability.SHARDED);
-        this.picker = new StrategyPicker(generator, scheduler, one -> isAlone && one.equals(crashPoints), isSharded);
+        this.picker = new StrategyPicker(generator, scheduler, isSharded);
         Pairs pairs = generator.pairs();
         earlier.coverage().met().forEach((workload, families) -> pairs.met(workload, families.keySet()));
         earlier.choices().forEach((choice, times) -> generator.discourage(List.of(choice), times));
@@ -134,8 +151,19 @@ final class Episodes {
         return system.takesElectionTimeout() && profile.start() > 0 ? trial.timeout(profile) : 0;
     }
 
-    private ClusterSettings cluster(long number, ClusterUse use, DrawContext shipped) {
-        ClusterSettings old = use.settings;
+    /** Returns null if the turn is that of the sweep. */
+    private @Nullable ClusterSettings cluster(long number, ClusterUse use, DrawContext shipped) {
+        if (scope.crashRules().isAlone()) {
+            return regressions.isDue(shipped) ? use.begin(shipped.cluster(), 0) : null;
+        }
+        if (use.sweeps
+                && !sweep.hasEnded()
+                && (picker.isSweepDue(timeout(), profile)
+                        || scheduler.isOwedTime(sweep)
+                        || use.millis < Share.SWEEP_TURN_PER_START * profile.start())) {
+            return null;
+        }
+        ClusterSettings old = use.sweeps ? null : use.settings;
         if (old != null) {
             DrawContext context = generator.context(old, profile);
             // The first cluster also takes the first random faults, so that they wait for no second start.
@@ -149,14 +177,59 @@ final class Episodes {
                 return old;
             }
         }
-        return probe.isDue(shipped) || (!hasRandomFaults && timeout() == 0 && bursts.isDue(shipped))
-                ? use.begin(shipped.cluster(), 0)
-                : use.begin(picker.cluster(number, use, timeout(), profile), timeout());
+        if (probe.isDue(shipped) || (!hasRandomFaults && timeout() == 0 && bursts.isDue(shipped))) {
+            return use.begin(shipped.cluster(), 0);
+        }
+        boolean sweeps = hasRandomFaults && !regressions.isDue(shipped) && picker.isSweepDue(timeout(), profile);
+        return sweeps ? null : use.begin(picker.cluster(number, use, timeout(), profile), timeout());
+    }
+
+    private PlannedEpisode drawSweep(long number, ClusterUse use) {
+        ClusterSettings settings = sweep.cluster();
+        use.settings = use.sweeps ? settings : use.begin(settings, 0);
+        use.sweeps = true;
+        hasRandomFaults = true;
+        scheduler.began(sweep);
+        Generator.Episode drawn = generator.draw(number, settings, profile, sweep::draw);
+        try {
+            return fit(sweep, drawn, generator.context(settings, profile), settings.nodes() == 1);
+        } catch (SearchedSystem.UnfitException e) {
+            judged(drawn.draft(), CrashRecord.NONE, Conclusion.FAILED);
+            throw e;
+        }
+    }
+
+    /** Tells the sweep how a draft has ended, which may be another strategy's. */
+    synchronized void judged(Strategy.Draft draft, CrashRecord crashes, Conclusion conclusion) {
+        Optional<SweepRecord.Attempt> attempt = sweep.judged(draft, crashes, conclusion);
+        if (!hasTour && sweep.tour().isPresent()) {
+            hasTour = true;
+            sweepEntries.add(Entry.of(sweep.tour().orElseThrow()));
+        }
+        attempt.map(Entry::of).ifPresent(sweepEntries::add);
+    }
+
+    synchronized List<Entry> takeSweepEntries() {
+        List<Entry> taken = List.copyOf(sweepEntries);
+        sweepEntries.clear();
+        return taken;
+    }
+
+    synchronized String sweepProgress() {
+        return sweep.progress();
+    }
+
+    /** Only a search that consists of the sweep runs out of episodes. */
+    synchronized boolean areExhausted() {
+        return scope.crashRules().isAlone() && sweep.hasEnded();
     }
 
     private PlannedEpisode draw(long number, ClusterUse use) {
         DrawContext shipped = generator.context(ClusterSettings.first(scope.repertoire()), profile);
         ClusterSettings settings = cluster(number, use, shipped);
+        if (settings == null) {
+            return drawSweep(number, use);
+        }
         DrawContext context = generator.context(settings, profile);
         boolean isMeasured = use.timeout == profile.timeout() && (use.timeout > 0 || !probe.isPending(shipped));
         Predicate<Strategy> preferred = Strategy::goesFirst;
@@ -164,7 +237,7 @@ final class Episodes {
             // Crashes need no failover time, so they fill the wait for its measurement.
             preferred = preferred.or(one -> one.suitsOneNode() && !profile.knowsFailover());
         } else if (!hasRandomFaults && !trial.isDue(context) && !regressions.isDue(context)) {
-            preferred = SingleFaults.class::isInstance;
+            preferred = context.faults().isEmpty() ? Operations.class::isInstance : SingleFaults.class::isInstance;
         } else if (context.isSingleNode() && use.episodes == 1) {
             // The first episode has shown the node's steps, and no replica repairs what a crash there damages.
             preferred = preferred.or(one -> one instanceof CrashPoints && !scheduler.isHeldBack(one));
@@ -201,12 +274,19 @@ final class Episodes {
         List<Scenario> parts = new ArrayList<>();
         for (Generator.Part part : drawn.parts()) {
             Scenario fitted = system.fitted(Workloads.waiting(part.scenario(), clientTimeout, recovery));
-            Timing timing = hasFailedAtPowerLoss ? fitted.timing().withWriteback() : fitted.timing();
+            Timing timing = hasFailedAtPowerLoss || author instanceof Sweep
+                    ? fitted.timing().withWriteback()
+                    : fitted.timing();
             fitted = ScenarioBuilder.of(fitted, draft -> {
                 draft.timing = timing;
                 draft.plan = Operations.lasting(draft.plan, system::undoes, profile.failover());
             });
-            parts.add(DataChoices.padded(fitted, part.valueBytes(), limits));
+            Scenario padded = DataChoices.padded(fitted, part.valueBytes(), limits);
+            int bytes = padded.workload().kind().valueSize().most();
+            parts.add(
+                    author instanceof Sweep && part.valueBytes() > 0
+                            ? Data.withValueSize(padded, bytes, bytes)
+                            : padded);
         }
         int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : profile.rate();
         List<Plan.Step> steps = parts.get(0).plan().steps();
@@ -223,6 +303,7 @@ final class Episodes {
 
     synchronized void padWithin(ValueLimits found) {
         limits = found;
+        sweep.recordAgain();
     }
 
     /** Returns whether a new cluster costs less than large values would in later episodes, which replays lack too. */
@@ -284,7 +365,7 @@ final class Episodes {
         boolean hasStarted = result.conditions().earlierScenarios().isEmpty();
         long own = Math.max(0, result.took().toMillis() - (hasStarted ? profile.start() : 0));
         Map<Measure, Long> seen = Measurements.of(result, events, isChain);
-        seen.put(Measure.CHECK, hasPassed && episode.fitted().breaks() ? checkMillis : 0);
+        seen.put(Measure.CHECK, hasPassed && episode.fitted().breaks() && !use.sweeps ? checkMillis : 0);
         if (isChain) {
             boolean isUsual = use.settings != null && !use.settings.isRelaxed();
             seen.put(Measure.ELECTION, isUsual ? trial.plausible(Measurements.election(result.windows(), changes)) : 0);
@@ -306,7 +387,7 @@ final class Episodes {
         generator.restrictTo(scope.repertoire().faults());
         use.episodes++;
         use.millis += result.took().toMillis();
-        if (episode.author() != null && !episode.author().goesFirst()) {
+        if (episode.author() != null && !episode.author().goesFirst() && !use.sweeps) {
             picker.spent(episode.fitted().nodes(), result.took());
         }
         Duration took = Duration.ofMillis(own);
@@ -336,6 +417,7 @@ final class Episodes {
     }
 
     private void dropped(PlannedEpisode episode) {
+        judged(episode.drawn().draft(), CrashRecord.NONE, Conclusion.FAILED);
         if (episode.author() != null) {
             episode.author().dropped(episode.drawn().draft());
             scheduler.missed(episode.author());

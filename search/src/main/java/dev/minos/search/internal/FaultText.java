@@ -68,7 +68,9 @@ final class FaultText {
             case INSTEAD -> "in its place, " + later;
         };
         Trigger on = step.trigger();
-        if (on != null) {
+        if (on != null && on.writes() > 0 && on.delay().isZero()) {
+            start += "after up to " + Formats.count(on.writes(), "write") + ", ";
+        } else if (on != null) {
             String event = (on.event().text() + " " + on.argument()).strip();
             start += (on.delay().isZero() ? "at" : time(on.delay()) + " after") + " the event '" + event + "', ";
         }

@@ -10,6 +10,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.minos.scenario.Conclusion;
+import dev.minos.search.internal.crash.Phase;
+import dev.minos.search.internal.crash.SweepFault;
+import dev.minos.search.internal.crash.SweepRecord;
+import dev.minos.search.internal.crash.Tour;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -39,6 +43,11 @@ public record Journal(Path file) {
             .withConfigOverride(String.class, type -> type.setSetterInfo(REQUIRED))
             .withConfigOverride(List.class, type -> type.setSetterInfo(REQUIRED))
             .withConfigOverride(Entry.Reproduction.class, type -> type.setSetterInfo(REQUIRED))
+            .withConfigOverride(Tour.Call.class, type -> type.setSetterInfo(REQUIRED))
+            .withConfigOverride(Phase.class, type -> type.setSetterInfo(REQUIRED))
+            .withConfigOverride(Phase.Kind.class, type -> type.setSetterInfo(REQUIRED))
+            .withConfigOverride(SweepFault.class, type -> type.setSetterInfo(REQUIRED))
+            .withConfigOverride(SweepRecord.Trial.class, type -> type.setSetterInfo(REQUIRED))
             .withConfigOverride(Conclusion.class, type -> type.setSetterInfo(REQUIRED))
             .build();
 

@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -46,6 +47,13 @@ final class Scheduler {
         Map<Account, Double> shares = new LinkedHashMap<>();
         accounts.forEach(
                 (strategy, account) -> shares.put(account, share.applyAsDouble(strategy) / (1 << account.halvings)));
+        double withFaults = accounts.keySet().stream()
+                .filter(Strategy::injectsFaults)
+                .mapToDouble(one -> shares.getOrDefault(account(one), 0.0))
+                .sum();
+        accounts.keySet().stream()
+                .filter(one -> !one.injectsFaults())
+                .forEach(one -> shares.merge(account(one), Share.MOST_WITHOUT_FAULTS * withFaults, Math::min));
         double total = shares.values().stream().mapToDouble(one -> one).sum();
         shares.forEach((account, own) -> account.owed += own == 0 ? 0 : uncredited * own / total);
         uncredited = 0;
@@ -57,6 +65,10 @@ final class Scheduler {
                 .sorted(Comparator.comparingDouble(one -> -(one.goesFirst() ? Double.MAX_VALUE : account(one).owed)))
                 .filter(canRun)
                 .findFirst();
+    }
+
+    boolean isOwedTime(Strategy strategy) {
+        return account(strategy).owed > 0;
     }
 
     void began(Strategy author) {

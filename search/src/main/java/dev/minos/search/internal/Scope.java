@@ -14,6 +14,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -28,6 +29,7 @@ import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.search.internal.crash.CrashPoints;
+import dev.minos.search.internal.crash.Sweep;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.ValueSize;
@@ -88,6 +90,9 @@ public final class Scope {
 
         for (Map.Entry<String, WorkloadSource> workload : wish.workloads().entrySet()) {
             String obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
+            if (obstacle == null && wish.onlyCrashPoints() && !workloads.isEmpty()) {
+                obstacle = "a sweep has one workload, which --workload names";
+            }
             if (consider("workload " + workload.getKey(), obstacle)) {
                 workloads.put(workload.getKey(), workload.getValue());
             }
@@ -130,6 +135,9 @@ public final class Scope {
                 obstacle = system.obstacle(operation) != null
                         ? "the system file says 'compose: false'"
                         : largest == 1 && operation.target() != Target.Role.ONE ? "needs more nodes" : null;
+            }
+            if (obstacle == null && wish.onlyCrashPoints() && !isSwept(operation)) {
+                obstacle = "a sweep has no operation with a role or an undo";
             }
             if (consider(FaultKind.nameOf(operation.line()), obstacle)) {
                 operations.add(operation);
@@ -303,12 +311,37 @@ public final class Scope {
     /** Returns whether a search has tested too little unless another node has taken over from a leader. */
     boolean needsFailover() {
         boolean hasSpare = hasSpare(repertoire.sizes().get(0));
-        return repertoire.reportsLeader() && repertoire.failsOver() && repertoire.removal() != null && hasSpare;
+        return repertoire.reportsLeader()
+                && repertoire.failsOver()
+                && repertoire.removal() != null
+                && hasSpare
+                && !wish.onlyCrashPoints();
     }
 
     CrashPoints.Rules crashRules() {
         boolean isStrict = !wish.excluded().containsKey(FaultFamily.STRICT_DISK);
         return new CrashPoints.Rules(system.promises(), operations, isStrict, wish.onlyCrashPoints());
+    }
+
+    private boolean isSwept(AdminFault operation) {
+        return operation.target() == Target.Role.ONE && !system.undoes(operation);
+    }
+
+    /** Replicas repair most damage, so a sweep has a single node if the store serves with one. */
+    Sweep sweep(Sweep.Part part) {
+        List<ClusterSettings> clusters = new ArrayList<>();
+        if (system.sizes().contains(1) && !system.capabilities().contains(Capability.SHARDED)) {
+            ClusterSettings single = new ClusterSettings(1, Map.of(), Set.of(Need.DISK));
+            clusters.add(system.tick().isZero() ? single.withQuickElections(repertoire) : single);
+            clusters.add(single);
+        }
+        clusters.add(new ClusterSettings(system.sizes().get(0), Map.of(), Set.of(Need.DISK)));
+        List<AdminFault> swept = operations.stream().filter(this::isSwept).toList();
+        return new Sweep(
+                new CrashPoints.Rules(system.promises(), swept, crashRules().isStrict(), wish.onlyCrashPoints()),
+                part,
+                new Generator(repertoire, 0).context(clusters.get(0), StoreProfile.UNKNOWN),
+                clusters.stream().distinct().toList());
     }
 
     public Repertoire repertoire() {

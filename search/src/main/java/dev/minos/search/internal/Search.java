@@ -13,6 +13,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.generate.DataChoices;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
@@ -110,7 +111,12 @@ public final class Search {
         this.listener = listener;
         findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
         lastNumber = directory.earlier().episodes();
-        episodes = new Episodes(system, scope, settings.seed(), directory.earlier());
+        episodes = new Episodes(
+                system,
+                scope,
+                settings.seed(),
+                directory.earlier(),
+                directory.own().starts().get(0).partOfSweep());
         regressions = episodes.regressions;
         for (KnownFindings.Known entry : settings.known().entries()) {
             if (entry.scenario() != null) {
@@ -243,11 +249,11 @@ public final class Search {
 
     private boolean isOver() {
         boolean isLate = left().plus(OVERTIME).toMillis() < episodes.profile().start();
-        return interrupted || left().isNegative() || isLate || isSatisfied();
+        return interrupted || left().isNegative() || isLate || episodes.areExhausted() || isSatisfied();
     }
 
     private synchronized long nextNumber() {
-        listener.progress(directory.own(), "");
+        listener.progress(directory.own(), episodes.sweepProgress());
         return ++lastNumber;
     }
 
@@ -264,7 +270,12 @@ public final class Search {
     }
 
     private void episode(Job job) throws IOException, InterruptedException {
+        boolean wasSweeping = job.use.sweeps;
         PlannedEpisode next = episodes.next(nextNumber(), job.use);
+        if (job.use.sweeps && !wasSweeping && !job.warm.hasUnjudgedFailure()) {
+            // The data of other episodes would change the calls.
+            job.warm.discard();
+        }
         // Large values may overwhelm a store whose timeouts the search has shortened, so that is a last resort.
         boolean suitsValues =
                 (job.use.timeout == 0 && episodes.hasRandomFaults) || elapsed().toMinutes() > 0;
@@ -278,7 +289,10 @@ public final class Search {
             repeat(job, job.latest.get(0));
         }
         boolean isBulky = probesValues || next.parts().stream().anyMatch(DataChoices::isBulky);
-        if ((isBulky && episodes.isRestartCheap()) || (probesValues && job.use.timeout > 0)) {
+        if ((isBulky && episodes.isRestartCheap())
+                || (probesValues
+                        && (job.use.timeout > 0
+                                || (job.use.sweeps && episodes.profile().start() < Millis.USUAL_RECOVERY)))) {
             job.warm.discard();
         }
     }
@@ -364,6 +378,8 @@ public final class Search {
         results.forEach(one -> suspects.warn(number, one, listener::line));
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         judged.gatherClusterFiles();
+        boolean isExcused = !judged.hasFailed() && result.conclusion() == Conclusion.VIOLATED;
+        episodes.judged(next.drawn().draft(), crashes, isExcused ? Conclusion.UNKNOWN : result.conclusion());
         if (!judged.hasFailed()) {
             List<String> names = regressions.retriedBy(next, events.strikes().size());
             record(judged.entry(episodes.profile(), events, crashes, gap, List.of(), names, time));
@@ -440,6 +456,9 @@ public final class Search {
     private void record(Entry.Episode episode) throws IOException {
         directory.add(Entry.of(episode));
         episodes.recorded(episode);
+        for (Entry entry : episodes.takeSweepEntries()) {
+            directory.add(entry);
+        }
     }
 
     public List<String> suspects() {

@@ -7,6 +7,7 @@ import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.search.internal.crash.SweepRecord;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -80,6 +81,9 @@ public record SearchPage(SearchRecord search, Path home) {
                 steps(),
                 List.of(
                         list("Not tried", search.inScope(Entry.Scope::omitted)),
+                        list(
+                                "Not tested by the sweep",
+                                search.sweep().map(SweepRecord::untested).orElse(List.of())),
                         list("Episodes without a verdict", reasons)));
         return Page.still("Search: " + systems + " – Minos", main);
     }

@@ -3,9 +3,12 @@ package dev.minos.search.internal;
 import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.scenario.Conclusion;
+import dev.minos.search.internal.crash.SweepRecord;
+import dev.minos.search.internal.crash.Tour;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -54,6 +58,8 @@ public final class SearchRecord {
 
     private Shards shards = new Shards(List.of(), false);
     private Entry.@Nullable End end;
+    private final Map<String, SweepRecord> sweeps = new HashMap<>();
+    private @Nullable SweepRecord sweep;
     private boolean hasScope;
     private long episodes;
     private long operations;
@@ -116,6 +122,7 @@ public final class SearchRecord {
         if (entry.start() != null) {
             starts.add(entry.start());
             hasScope = false;
+            sweep = null;
         }
         if (entry.scope() != null) {
             if (hasScope) {
@@ -127,6 +134,14 @@ public final class SearchRecord {
         }
         if (entry.episode() != null) {
             add(entry.episode());
+        }
+        Tour tour = entry.tour();
+        if (tour != null) {
+            sweep = sweeps.computeIfAbsent(tour.setup() + tour.round(), unused -> new SweepRecord(tour));
+            sweep.add(tour);
+        }
+        if (entry.attempt() != null && sweep != null) {
+            sweep.add(entry.attempt());
         }
         if (entry.end() != null) {
             end = entry.end();
@@ -272,6 +287,7 @@ public final class SearchRecord {
     public List<String> remarks() {
         List<String> lines = new ArrayList<>(shards.lines());
         lines.addAll(knownLines());
+        sweep().map(SweepRecord::lines).ifPresent(lines::addAll);
         unseen().forEach(one -> lines.add(one.text()));
         if (conclusion() != Conclusion.VIOLATED) {
             lines.addAll(coverage.gaps());
@@ -291,6 +307,15 @@ public final class SearchRecord {
 
     public Coverage coverage() {
         return coverage;
+    }
+
+    /** The sweep in which the latest search took part. */
+    public Optional<SweepRecord> sweep() {
+        return Optional.ofNullable(sweep);
+    }
+
+    Collection<SweepRecord> sweeps() {
+        return sweeps.values();
     }
 
     /** A line on how far the crash points got; none if no step was learned. */

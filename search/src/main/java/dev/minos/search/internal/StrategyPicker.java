@@ -7,6 +7,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.search.internal.crash.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class StrategyPicker {
     private final Generator generator;
     private final Scheduler scheduler;
-    private final Predicate<Strategy> isWanted;
+
     private final boolean isSharded;
     private long millis;
     private long singleMillis;
@@ -27,12 +28,19 @@ final class StrategyPicker {
     /** The job that has had a single node last. */
     private @Nullable ClusterUse single;
 
-    /** @param isWanted those that go first wherever they can run */
-    StrategyPicker(Generator generator, Scheduler scheduler, Predicate<Strategy> isWanted, boolean isSharded) {
+    StrategyPicker(Generator generator, Scheduler scheduler, boolean isSharded) {
         this.generator = generator;
         this.scheduler = scheduler;
-        this.isWanted = isWanted;
+
         this.isSharded = isSharded;
+    }
+
+    /** Returns whether the next cluster is to be that of the sweep. */
+    boolean isSweepDue(long timeout, StoreProfile profile) {
+        int nodes = generator.repertoire().sizes().get(0);
+        return first(one -> share(one, nodes, timeout, profile) > 0, timeout, profile)
+                .filter(Sweep.class::isInstance)
+                .isPresent();
     }
 
     /** Draws a cluster for the strategy whose turn it is. The election timeout is 0 for the store's own. */
@@ -46,7 +54,7 @@ final class StrategyPicker {
                 one -> isSingleDue && one.suitsOneNode() && share(one, 1, timeout, profile) > 0, timeout, profile);
         single = ofSingle.isPresent() ? use : single;
         int nodes = ofSingle.isPresent() ? 1 : sizes.get(0);
-        Predicate<Strategy> canRun = one -> share(one, nodes, timeout, profile) > 0;
+        Predicate<Strategy> canRun = one -> !(one instanceof Sweep) && share(one, nodes, timeout, profile) > 0;
         Strategy first = ofSingle.or(() -> first(canRun, timeout, profile)).orElseThrow();
         return generator.cluster(number, timeout, profile, requirements(first, nodes, profile));
     }
@@ -57,9 +65,9 @@ final class StrategyPicker {
         Predicate<Strategy> suits = context.isSingleNode()
                 ? Strategy::suitsOneNode
                 : one -> one.share(context) >= share(one, usual, timeout, context.profile());
-        Predicate<Strategy> canRun = one -> one.share(context) > 0;
-        Predicate<Strategy> fits = canRun.and(suits.or(isWanted).or(Strategy::goesFirst));
-        Strategy next = first(isPreferred.or(isWanted).and(canRun), timeout, context.profile())
+        Predicate<Strategy> canRun = one -> !(one instanceof Sweep) && one.share(context) > 0;
+        Predicate<Strategy> fits = canRun.and(suits.or(Strategy::goesFirst));
+        Strategy next = first(isPreferred.and(canRun), timeout, context.profile())
                 .or(() -> scheduler.first(fits))
                 .or(() -> scheduler.first(canRun))
                 .orElseThrow();
@@ -75,7 +83,7 @@ final class StrategyPicker {
 
     private Optional<Strategy> first(Predicate<Strategy> canRun, long timeout, StoreProfile profile) {
         scheduler.credit(one -> share(one, generator.repertoire().sizes().get(0), timeout, profile));
-        return scheduler.first(isWanted.or(Strategy::goesFirst).and(canRun)).or(() -> scheduler.first(canRun));
+        return scheduler.first(canRun.and(Strategy::goesFirst)).or(() -> scheduler.first(canRun));
     }
 
     /** Returns the share of a strategy on a cluster that is started for it. */

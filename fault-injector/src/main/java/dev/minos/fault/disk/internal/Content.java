@@ -229,6 +229,14 @@ public final class Content implements AutoCloseable {
                 .keySet());
     }
 
+    /** Makes the file durable after all, if a writeback of it has failed. */
+    void syncForsaken() throws IOException {
+        if (!forsaken.isEmpty()) {
+            forsaken.clear();
+            sync();
+        }
+    }
+
     /** How many fsyncs have forsaken pages. */
     long failedFsyncs() {
         return failedFsyncs;

@@ -31,6 +31,8 @@ public final class Inode {
     /** The context of its next step. */
     volatile String lastStep = FileStep.START;
 
+    volatile String lastRead = FileStep.START;
+
     int mode;
     public int user;
     public int group;

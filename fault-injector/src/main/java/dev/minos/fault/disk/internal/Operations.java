@@ -120,6 +120,9 @@ public final class Operations {
 
     /** Announces a step and waits while it is held. Refuses it if a fault has struck there. */
     void before(Request q, BooleanSupplier isKilled) throws Refusal, IOException {
+        if (q.opcode() == 15 && q.node() != PROBE && !q.isProbe()) {
+            steps.read(inode(q.node()), q.longNumber(8), q.number(16), isKilled);
+        }
         Change change = change(q);
         if (change == null) {
             return;

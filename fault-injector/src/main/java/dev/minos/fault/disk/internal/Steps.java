@@ -1,7 +1,10 @@
 package dev.minos.fault.disk.internal;
 
+import dev.minos.fault.internal.support.DiskCall;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -31,7 +34,7 @@ public final class Steps implements DiskSteps {
     private final Tree tree;
     private final Lock lock;
     private Set<FileStep> unheard = new LinkedHashSet<>();
-    private @Nullable Function<FileStep, BooleanSupplier> listener;
+    private @Nullable Function<DiskCall, BooleanSupplier> listener;
     private @Nullable Hold hold;
 
     /** The latest, even if the fault came too late for it. */
@@ -40,6 +43,11 @@ public final class Steps implements DiskSteps {
     private @Nullable Fate fate;
     private @Nullable Inode torn;
     private @Nullable Inode failed;
+    private @Nullable Inode unreadable;
+    private long unreadableFrom;
+    private long directorySteps;
+    private volatile long failedReads;
+    private volatile long processNanos = System.nanoTime();
     private long errorNanos = System.nanoTime() - AFTER_ERROR_NANOS;
 
     private record Hold(FileStep step, Inode inode, BooleanSupplier lasts, long sinceNanos) {}
@@ -60,11 +68,50 @@ public final class Steps implements DiskSteps {
                         && inode.equals(failed)
                         && System.nanoTime() - errorNanos < AFTER_ERROR_NANOS);
         if (listener != null) {
-            hold(step, inode, listener.apply(step));
+            boolean isClean =
+                    inode.content == null ? inode.entries.equals(inode.syncedEntries) : !inode.content.isVolatile();
+            long file = inode.isDirectory() ? --directorySteps : inode.number;
+            hold(
+                    step,
+                    inode,
+                    listener.apply(new DiskCall(step, file, operation.equals("fsync") && isClean, processNanos)));
         } else if (unheard.size() < MOST_STEPS) {
             unheard.add(step);
         }
         return step;
+    }
+
+    /** Announces a read, waits while it is held, and refuses it if a fault has struck there. */
+    void read(Inode file, long offset, int length, BooleanSupplier isKilled) throws Refusal {
+        if (file.equals(unreadable) && offset + length > unreadableFrom) {
+            failedReads++;
+            throw new Refusal(Refusal.EIO);
+        }
+
+        FileStep step = new FileStep(FileStep.READ, file.masked(tree.path(file)), file.lastRead);
+        file.lastRead = FileStep.READ + " " + step.path();
+        if (listener != null) {
+            hold(step, file, listener.apply(new DiskCall(step, file.number, false, processNanos)));
+        }
+        if (await(isKilled) != null) {
+            unreadableFrom = offset;
+            throw new Refusal(Refusal.EIO);
+        }
+    }
+
+    @Override
+    public long failedReads() {
+        return failedReads;
+    }
+
+    @Override
+    public void healReads() {
+        lock.lock();
+        try {
+            unreadable = null;
+        } finally {
+            lock.unlock();
+        }
     }
 
     void hold(FileStep step, Inode inode, BooleanSupplier lasts) {
@@ -128,6 +175,7 @@ public final class Steps implements DiskSteps {
             fate = chosen;
             errorNanos = chosen == Fate.ERROR ? System.nanoTime() : errorNanos;
             failed = hold.inode();
+            unreadable = chosen == Fate.ERROR && hold.step().operation().equals(FileStep.READ) ? failed : null;
             torn = chosen == Fate.TEAR ? hold.inode() : null;
             return hold.step();
         } finally {
@@ -136,19 +184,40 @@ public final class Steps implements DiskSteps {
     }
 
     @Override
-    public Set<FileStep> listen(@Nullable Function<FileStep, BooleanSupplier> other) {
+    public Set<FileStep> listen(@Nullable Function<DiskCall, BooleanSupplier> other) {
         return locked(() -> {
             Set<FileStep> earlier = unheard;
             unheard = new LinkedHashSet<>();
             listener = other;
             tree.settle();
+            if (other != null) {
+                syncForsaken();
+            }
             return earlier;
         });
     }
 
+    /** Otherwise a power failure would blame a run for an error that its scenario does not have. */
+    private void syncForsaken() {
+        try {
+            for (Inode inode : tree.all()) {
+                if (inode.content != null) {
+                    inode.content.syncForsaken();
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Override
     public void restarted() {
-        locked(tree::all).forEach(inode -> inode.lastStep = FileStep.START);
+        processNanos = System.nanoTime();
+        healReads();
+        for (Inode inode : locked(tree::all)) {
+            inode.lastStep = FileStep.START;
+            inode.lastRead = FileStep.START;
+        }
     }
 
     @Override

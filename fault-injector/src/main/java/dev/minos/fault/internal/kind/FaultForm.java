@@ -56,9 +56,9 @@ public record FaultForm(double weight, int leastNodes, String words) {
             case SLOW_FSYNC -> List.of(new FaultForm(2, 1, "all {tick}"), new FaultForm(2, 1, "{node} {delay}"));
             case DISK_ERROR ->
                 List.of(
-                        new FaultForm(1, 1, "{node} write {files} {100%|30%|5%}"),
-                        new FaultForm(1, 1, "{node} fsync {files} {100%|50%}"),
-                        new FaultForm(1, 1, "{node} read {files} {100%|50%}"));
+                        new FaultForm(1, 1, "{node} write {100%|30%|5%}"),
+                        new FaultForm(1, 1, "{node} fsync {100%|50%}"),
+                        new FaultForm(1, 1, "{node} read {100%|50%}"));
             case DISK_FULL -> only(0.7, 1, "{node}");
             case TORN_WRITE, PURGE, UPGRADE, DOWNGRADE -> only(1, 1, "{node}");
             case CLOCK ->

@@ -92,6 +92,10 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
+    public boolean areAllNodesDown() {
+        return !processes.isEmpty() && processes.values().stream().noneMatch(NodeProcess::isAlive);
+    }
+
     public ProcessLogs logs() {
         return logs;
     }

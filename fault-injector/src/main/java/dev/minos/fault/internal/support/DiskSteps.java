@@ -27,12 +27,13 @@ public interface DiskSteps {
     }
 
     /**
-     * Begins a run, or with null ends it. Names that ext4 would keep by now are durable on a strict disk too.
+     * Begins a run, or with null ends it. Names that ext4 would keep by now are durable on a strict disk too, and so
+     * is data whose fsync failed in an earlier run.
      *
      * @param listener hears of each step before it happens, and says whether it is still to be held
      * @return the steps that no listener has heard of, such as those of the first start
      */
-    Set<FileStep> listen(@Nullable Function<FileStep, BooleanSupplier> listener);
+    Set<FileStep> listen(@Nullable Function<DiskCall, BooleanSupplier> listener);
 
     /** The next steps are those of a new process. */
     void restarted();
@@ -44,6 +45,12 @@ public interface DiskSteps {
      */
     @Nullable
     FileStep strike(Fate fate, Runnable first);
+
+    /** Counts the reads that have failed. The kernel retries a read, so the file stays unreadable from there on. */
+    long failedReads();
+
+    /** Makes that file readable again. */
+    void healReads();
 
     /** The paths with changes that a power failure would lose now. */
     Set<String> unsynced();

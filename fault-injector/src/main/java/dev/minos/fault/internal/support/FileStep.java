@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
  */
 public record FileStep(String operation, String path, String previous) {
     public static final List<String> OPERATIONS = List.of("create", "write", "fsync", "rename", "truncate", "delete");
+    /** Only a read that misses the page cache is seen. It follows the start or another read, and no change follows it. */
+    public static final String READ = "read";
+
     public static final String FOLLOWING = "following";
     public static final String START = "start";
 
@@ -40,11 +43,6 @@ public record FileStep(String operation, String path, String previous) {
 
     public static String withoutNumbers(String text) {
         return NUMBERS.matcher(text).replaceAll("N");
-    }
-
-    /** A glob for the real paths that the masked one stands for. */
-    public String glob() {
-        return path.replaceAll("(?<!\\p{Alnum})N(?!\\p{Alnum})", "*");
     }
 
     public String text() {

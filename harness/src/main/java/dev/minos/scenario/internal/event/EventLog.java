@@ -6,7 +6,9 @@ import dev.minos.fault.Events;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.support.DiskCall;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.fault.internal.support.NthFile;
 import dev.minos.scenario.internal.status.LogTemplates;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +60,7 @@ final class EventLog {
     /** An event that lasts until {@link #ended}. */
     void began(Event event, String node, String detail) {
         ObjectNode line = line(event, node, detail).put("phase", "began");
-        fire(event, node, detail);
+        fire(event, node, detail, null);
         out.accept(line);
     }
 
@@ -72,8 +74,12 @@ final class EventLog {
      * @return whether a fault that it triggered without a delay has yet to strike
      */
     BooleanSupplier happened(Event event, String node, String detail) {
+        return happened(event, node, detail, null);
+    }
+
+    private BooleanSupplier happened(Event event, String node, String detail, @Nullable DiskCall call) {
         long nanos = nanos();
-        List<Watch> fired = fire(event, node, detail);
+        List<Watch> fired = fire(event, node, detail, call);
         boolean isRoutine = event == Event.LOG
                 || (event == Event.FILE && (detail.startsWith("fsync ") || detail.startsWith(FileStep.BEFORE)));
         if (!fired.isEmpty() || event == Event.NEW_LEADER || (!isRoutine && isDue(event, node, detail, nanos))) {
@@ -82,16 +88,21 @@ final class EventLog {
         return () -> fired.stream().anyMatch(watch -> watch.trigger.delay().isZero() && watches.contains(watch));
     }
 
+    /** The same for a call that has yet to take effect. */
+    BooleanSupplier called(String node, DiskCall call) {
+        return happened(Event.FILE, node, FileStep.BEFORE + call.step().text(), call);
+    }
+
     private boolean isDue(Event event, String node, String detail, long nanos) {
         String source = event + " " + node + " " + SnapshotReceipts.isReceipt(detail);
         return recordedNanos.merge(source, nanos, (last, now) -> now - last < BURST_NANOS ? last : now) == nanos;
     }
 
-    private List<Watch> fire(Event event, String node, String detail) {
+    private List<Watch> fire(Event event, String node, String detail, @Nullable DiskCall call) {
         return watches.isEmpty()
                 ? List.of()
                 : watches.stream()
-                        .filter(watch -> watch.fires(event, node, detail))
+                        .filter(watch -> watch.fires(event, node, detail, call))
                         .toList();
     }
 
@@ -109,16 +120,28 @@ final class EventLog {
         private final Predicate<String> matcher;
         private final AtomicReference<@Nullable String> node = new AtomicReference<>();
         private final CountDownLatch fired = new CountDownLatch(1);
+        private final long armedNanos = System.nanoTime();
+        private final @Nullable NthFile nth;
+        private final FileNumbers files;
 
         Watch(Trigger trigger) {
             this.trigger = trigger;
             this.matcher = trigger.matcher();
+            this.nth = NthFile.parse(trigger.argument()).orElse(null);
+            this.files = new FileNumbers(nth == null ? 0 : nth.number());
         }
 
-        boolean fires(Event event, String at, String detail) {
+        private boolean isInFile(String at, DiskCall call) {
+            return nth == null
+                    || ((!nth.sinceRestart() || call.processNanos() - armedNanos > 0)
+                            && files.next(at, call) == nth.number());
+        }
+
+        boolean fires(Event event, String at, String detail, @Nullable DiskCall call) {
             boolean isFirst = event == trigger.event()
                     && node.get() == null
                     && matcher.test(detail)
+                    && (call == null || isInFile(at, call))
                     && node.compareAndSet(null, at);
             if (isFirst) {
                 fired.countDown();

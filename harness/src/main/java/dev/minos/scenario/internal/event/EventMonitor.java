@@ -6,11 +6,13 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Disk;
 import dev.minos.fault.Events;
+import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.support.DiskCall;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.Threads;
@@ -74,6 +76,7 @@ public final class EventMonitor implements Events, AutoCloseable {
     private final List<Thread> followers = new ArrayList<>();
     private final List<Disk> disks = new ArrayList<>();
     private final StepCounts steps = new StepCounts();
+    private final CallList calls = new CallList();
     private final AtomicInteger turns = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -138,9 +141,12 @@ public final class EventMonitor implements Events, AutoCloseable {
         Disk disk = system.cluster().disk(node);
         if (disk != null && disk.observe((operation, path) -> log.happened(Event.FILE, node, operation + " " + path))) {
             disks.add(disk);
-            listen(disk, step -> {
-                steps.add(step, clock.getAsLong());
-                return log.happened(Event.FILE, node, FileStep.BEFORE + step.text());
+            listen(disk, call -> {
+                if (!call.step().operation().equals(FileStep.READ)) {
+                    steps.add(call.step(), clock.getAsLong());
+                }
+                calls.add(node, call);
+                return log.called(node, call);
             });
         }
         LogTail tail = new LogTail(process.log());
@@ -150,7 +156,7 @@ public final class EventMonitor implements Events, AutoCloseable {
         thread.start();
     }
 
-    private void listen(Disk disk, @Nullable Function<FileStep, BooleanSupplier> listener) {
+    private void listen(Disk disk, @Nullable Function<DiskCall, BooleanSupplier> listener) {
         DiskSteps source = disk.steps();
         if (source != null) {
             source.listen(listener).forEach(steps::addEarlier);
@@ -215,6 +221,16 @@ public final class EventMonitor implements Events, AutoCloseable {
             recoveries.answered(status);
             situations.status(status);
         }
+    }
+
+    /** The warm-up is over. */
+    public void beginFaults() {
+        calls.begin("");
+    }
+
+    @Override
+    public void injecting(Fault fault) {
+        calls.begin(fault.line());
     }
 
     public void fault(FaultLog.Entry entry) {
@@ -301,6 +317,7 @@ public final class EventMonitor implements Events, AutoCloseable {
             }
         }
         if (!disks.isEmpty()) {
+            Files.writeString(directory.resolve(RunEvents.CALLS), calls.json());
             Files.writeString(directory.resolve(RunEvents.STEPS), steps.json().toPrettyString() + "\n");
         }
         ObjectNode rare = JsonNodeFactory.instance.objectNode();

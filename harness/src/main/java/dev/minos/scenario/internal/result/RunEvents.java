@@ -22,6 +22,7 @@ import java.util.TreeSet;
 public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> templates) {
     public static final String FILE = "events.jsonl";
     public static final String TEMPLATES = "log-templates.json";
+    public static final String CALLS = "file-calls.json";
     public static final String STEPS = "file-steps.json";
     /** When each node's log was seen to have grown, and to how many bytes. */
     public static final String LOG_TIMES = "log-times.jsonl";

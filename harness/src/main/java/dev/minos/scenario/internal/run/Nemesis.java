@@ -68,6 +68,7 @@ public final class Nemesis {
     /** What the scenario says, for its time. */
     void follow(Scenario scenario, long seed, EventMonitor events) {
         injector.observe(events);
+        events.beginFaults();
         if (lines(scenario).flatMap(line -> Alias.in(line).stream()).anyMatch(Alias::isFixed)) {
             Optional.ofNullable(awaitLeader()).ifPresent(events::bind);
         }

@@ -15,45 +15,42 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The steps by which the nodes of a run changed their files, and what its faults did there.
  *
  * @param faults those that took effect
- * @param triggers those that were armed, whether or not their event came
+ * @param attempts all faults in the order of their beginning, also those that were skipped
+ * @param calls the distinct calls before the first fault and after each, with the milliseconds until they came
  */
 public record CrashRecord(
-        List<Seen> seen, List<FaultWindow> faults, List<String> triggers, List<RunEvents.Event> restarts) {
+        List<Seen> seen, List<FaultWindow> faults, List<FaultWindow> attempts, List<Map<String, Long>> calls) {
+
+    public static final CrashRecord NONE = new CrashRecord(List.of(), List.of(), List.of(), List.of());
 
     private static final long AFTERMATH_NANOS = 700_000_000;
 
-    /** @param count zero if it came only before the run */
-    public record Seen(FileStep step, long count, List<Occurrence> occurrences) {
-        /** Returns the cause of its first occurrence. */
-        public @Nullable FaultWindow cause() {
-            return occurrences.get(0).cause();
-        }
-    }
-
     /**
-     * @param cause the last fault that began before the step came, unless it had long ended
-     * @param delayMillis the time since that fault began, or since it let a node start again
+     * @param count zero if it came only before the run
+     * @param bursts how often it came, counted at most every 100 ms
+     * @param cause the fault that it first followed; null if it also came long after any fault
      */
-    public record Occurrence(@Nullable FaultWindow cause, long delayMillis) {}
+    public record Seen(
+            FileStep step, long count, int bursts, @Nullable FaultWindow cause) {}
 
     /** Absent files read as empty. */
     public static CrashRecord read(Path run) throws IOException {
-        List<FaultWindow> all = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE);
+        List<FaultWindow> all = FaultWindow.read(new RunDirectory(run).faults(), Long.MAX_VALUE).stream()
+                .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
+                .toList();
         // An operation whose node crashes is never confirmed, but has taken steps until then.
         List<FaultWindow> begun = all.stream()
                 .filter(fault -> fault.tookEffect() || !fault.nodes().isEmpty())
-                .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
                 .toList();
         // A fault counts as healed once the process runs, which is before it has recovered.
         List<RunEvents.Event> restarts = RunEvents.read(run).events().stream()
@@ -61,50 +58,39 @@ public record CrashRecord(
                 .toList();
         List<Seen> seen = new ArrayList<>();
         RunFiles.object(run.resolve(RunEvents.STEPS)).forEachEntry((step, facts) -> {
-            List<Occurrence> occurrences = new ArrayList<>();
+            List<Optional<FaultWindow>> causes = new ArrayList<>();
             for (JsonNode time : facts.path("times").isEmpty() ? List.of(facts.path("first")) : facts.path("times")) {
-                occurrences.add(occurrence(time.asLong(), begun, restarts));
+                causes.add(cause(time.asLong(), begun, restarts));
             }
-            seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), occurrences));
+            FaultWindow cause = causes.contains(Optional.<FaultWindow>empty())
+                    ? null
+                    : causes.get(0).orElseThrow();
+            seen.add(new Seen(FileStep.parse(step), facts.path("count").asLong(), causes.size(), cause));
         });
-        List<String> triggers = all.stream()
-                .flatMap(fault -> Stream.ofNullable(fault.trigger()))
-                .toList();
+        List<Map<String, Long>> calls = new ArrayList<>();
+        for (JsonNode phase : RunFiles.object(run.resolve(RunEvents.CALLS)).path("phases")) {
+            Map<String, Long> own = new LinkedHashMap<>();
+            phase.path("calls").forEachEntry((call, millis) -> own.put(call, millis.asLong()));
+            calls.add(own);
+        }
         return new CrashRecord(
-                seen, begun.stream().filter(FaultWindow::tookEffect).toList(), triggers, restarts);
+                seen, begun.stream().filter(FaultWindow::tookEffect).toList(), all, calls);
     }
 
-    private static Occurrence occurrence(long nanos, List<FaultWindow> faults, List<RunEvents.Event> restarts) {
-        OptionalLong restart = restarts.stream()
-                .filter(event -> event.fromNanos() < nanos && nanos - AFTERMATH_NANOS < event.toNanos())
-                .mapToLong(RunEvents.Event::fromNanos)
-                .max();
+    private static Optional<FaultWindow> cause(long nanos, List<FaultWindow> faults, List<RunEvents.Event> restarts) {
+        boolean isInRestart = restarts.stream()
+                .anyMatch(event -> event.fromNanos() < nanos && nanos - AFTERMATH_NANOS < event.toNanos());
         return faults.stream()
                 .filter(fault -> fault.fromNanos() < nanos)
-                .filter(fault -> restart.isPresent() || nanos - AFTERMATH_NANOS < fault.toNanos())
-                .reduce((earlier, later) -> later)
-                .map(fault ->
-                        new Occurrence(fault, (nanos - Math.max(fault.fromNanos(), restart.orElse(0))) / 1_000_000))
-                .orElse(new Occurrence(null, 0));
+                .filter(fault -> isInRestart || nanos - AFTERMATH_NANOS < fault.toNanos())
+                .reduce((earlier, later) -> later);
     }
 
-    /** Returns the faults that no crash point cut short, either while they were active or in the recovery from them. */
-    public Set<FaultWindow> uninterrupted() {
-        Set<FaultWindow> whole = new HashSet<>(faults);
-        for (FaultWindow strike : faults) {
-            long nanos = strike.fromNanos();
-            if (strike.evidence().containsKey(FileStep.EVIDENCE)) {
-                whole.removeIf(fault -> !fault.equals(strike) && fault.covers(nanos));
-                if (restarts.stream().anyMatch(event -> event.fromNanos() < nanos && nanos < event.toNanos())) {
-                    whole.remove(occurrence(nanos, faults, restarts).cause());
-                }
-            }
-        }
-        return whole;
-    }
-
-    public boolean hasAwaited(FileStep step) {
-        return triggers.stream().anyMatch(trigger -> trigger.startsWith("file " + step.text() + " within "));
+    /** Returns the first fault that waited for the {@code file} trigger with this argument, whether or not it struck. */
+    public Optional<FaultWindow> awaiting(String argument) {
+        return attempts.stream()
+                .filter(fault -> String.valueOf(fault.trigger()).startsWith("file " + argument + " within "))
+                .findFirst();
     }
 
     /** Without those that came only before the run, where no fault can strike. */

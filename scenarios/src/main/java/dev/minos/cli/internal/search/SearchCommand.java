@@ -157,7 +157,7 @@ public final class SearchCommand implements Callable<Integer> {
 
     @Option(
             names = "--crash-points",
-            description = "Spend all the time on the steps by which the store changes its files.")
+            description = "Only sweep the disk: fail each distinct call in turn, crash at each, and then end.")
     private boolean crashPoints;
 
     @Option(
@@ -335,6 +335,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("known", own.known());
         document.put("covered", own.covered());
         document.put("unseen", all.unseen());
+        all.sweep().ifPresent(sweep -> document.put("sweep", sweep.counts()));
         out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document));
         out.flush();
     }

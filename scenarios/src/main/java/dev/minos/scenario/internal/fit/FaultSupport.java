@@ -46,7 +46,7 @@ public final class FaultSupport {
 
     /** The same for the event of a trigger; null also if there is no trigger. */
     public static @Nullable String obstacle(@Nullable Trigger trigger, Set<Capability> capabilities) {
-        if (trigger == null) {
+        if (trigger == null || trigger.writes() > 0) {
             return null;
         }
         String waits = "waits for the event '" + trigger.event().text() + "', and this system does not ";

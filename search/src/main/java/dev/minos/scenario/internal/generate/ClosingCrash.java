@@ -26,7 +26,7 @@ final class ClosingCrash {
 
     static Strategy.Draft after(Strategy.Draft draft, DrawContext context) {
         boolean isOwed = false;
-        boolean isSafe = !draft.steps().isEmpty();
+        boolean isSafe = !draft.steps().isEmpty() && draft.traffic() != TrafficProfile.TOUR;
         boolean mayRefuseWrites = false;
         for (Plan.Step step : draft.steps()) {
             FaultKind kind = FaultKind.of(step.fault());

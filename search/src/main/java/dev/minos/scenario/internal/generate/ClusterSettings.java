@@ -146,6 +146,22 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
                         needs -> needs.isEmpty() ? 1 : needs.contains(Need.PACKETS) ? Share.PACKETS : equipped));
     }
 
+    /** A single node needs no election timeout, but may wait for one at each start. */
+    public ClusterSettings withQuickElections(Repertoire repertoire) {
+        return with(repertoire, Map.of("election-timeout", "100ms..200ms"));
+    }
+
+    public ClusterSettings withFrequentSnapshots(Repertoire repertoire) {
+        return with(repertoire, Map.of("snapshot-every", "40", "segment-bytes", "16384"));
+    }
+
+    private ClusterSettings with(Repertoire repertoire, Map<String, String> more) {
+        Map<String, String> all = new TreeMap<>(options);
+        all.putAll(more);
+        all.keySet().retainAll(repertoire.options());
+        return new ClusterSettings(nodes, all, needs, isRelaxed);
+    }
+
     public boolean hasShortenedTimeouts() {
         return options.containsKey("election-timeout") || options.containsKey("election-timeout-ms");
     }

@@ -5,6 +5,7 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import java.time.Duration;
@@ -15,6 +16,9 @@ import java.util.List;
 record Composer(DrawContext context) {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
+
+    /** A few such values fill a page. */
+    private static final int TOUR_VALUE_BYTES = 1_000;
 
     /** @param isAlone whether no other workload shares the processors */
     Generator.Part part(String workload, Strategy.Draft draft, boolean isAlone) {
@@ -27,7 +31,11 @@ record Composer(DrawContext context) {
         Scenario clients = context.source(workload).draw(context.size(), failover, context.choices());
         Pairs.Kind kind = Pairs.Kind.of(workload);
         int valueBytes = 0;
-        if (Workloads.mayVary(clients)) {
+        if (Workloads.mayVary(clients) && traffic == TrafficProfile.TOUR) {
+            clients = Workloads.with(clients, SECOND, traffic.groups(clients.workload(), context));
+            clients = kind == Pairs.Kind.REGISTERS ? Data.with(clients, Data.WRITES_PER_KEY, 1) : clients;
+            valueBytes = TOUR_VALUE_BYTES;
+        } else if (Workloads.mayVary(clients)) {
             DataChoices data = new DataChoices(context, draft, kind);
             double factor = isAlone || kind == Pairs.Kind.REGISTERS ? 1 : kind == Pairs.Kind.OTHER ? 0.3 : 0.5;
             Duration timeout = traffic.saturates()
@@ -56,7 +64,9 @@ record Composer(DrawContext context) {
                 faults.steps().stream().anyMatch(step -> FaultFamily.MEMBERSHIP.has(FaultKind.of(step.fault())));
         Duration recovery = Duration.ofMillis(Math.max(5 * context.failover(), changesMembers ? 25_000 : 0));
         Duration within = Collections.max(List.of(clients.timing().recoverWithin(), recovery));
-        Duration margin = Duration.ofMillis(context.profile().margin() * (traffic == TrafficProfile.IMPATIENT ? 2 : 1));
+        // The steps of a tour wait for writes themselves.
+        long usual = context.profile().margin() - (traffic == TrafficProfile.TOUR ? Millis.LEAST_MARGIN : 0);
+        Duration margin = Duration.ofMillis(usual * (traffic == TrafficProfile.IMPATIENT ? 2 : 1));
         // A verdict needs ten reads, which one idle client sends in two seconds.
         boolean isIdle = new ClientChoices(context, faults).isFree()
                 && clients.workload().groups().stream().anyMatch(group -> Workloads.isIdle(group, context.size()));

@@ -31,6 +31,11 @@ public final class Contention implements Strategy {
         return context.repertoire().carriesMessages() ? 0 : share + (extremes < FIRST_EXTREMES ? untried : 0);
     }
 
+    @Override
+    public boolean injectsFaults() {
+        return false;
+    }
+
     /** Disks and clocks that can fail would slow the nodes down. */
     @Override
     public ClusterRequirements requirements(DrawContext usual) {

@@ -95,11 +95,6 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         return new FaultTemplate(kind, shape, kind.verb() + " " + form.words(), effect, form, form.leastNodes());
     }
 
-    /** The same for the files that match a glob, if the fault takes one. */
-    public FaultTemplate onFiles(String glob) {
-        return new FaultTemplate(kind, shape, text.replace("{files}", glob), effect, form, leastNodes);
-    }
-
     /** Returns the fault for episodes that end without a crash. A node may refuse all work after an I/O error, so it needs replicas. */
     public FaultTemplate withoutClosingCrash() {
         return kind.impact() == Impact.MAY_END ? new FaultTemplate(kind, shape, text, effect, form, 3) : this;
@@ -155,7 +150,6 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
             case "jitter" -> delay / 2 + "ms";
             case "long" -> Math.min(LONGEST_RAMP_MILLIS, choices.between(failover * 1.0, failover * 2.5)) + "ms";
             case "share" -> choices.between(5, 30) + "%";
-            case "files" -> "**";
             case "offset" -> choices.between(1, 7200) + "s";
             default -> choices.leastTried(text, List.of(name.split("\\|", -1)), SearchParameters.Decay.MILD);
         };

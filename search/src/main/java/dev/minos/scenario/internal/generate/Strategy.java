@@ -60,6 +60,10 @@ public interface Strategy {
         return false;
     }
 
+    default boolean injectsFaults() {
+        return true;
+    }
+
     default boolean goesFirst() {
         return this instanceof First;
     }

@@ -26,6 +26,8 @@ public enum TrafficProfile {
     FILLING(1),
     /** A single lost write must show, so keys are mostly written once, or else read before they are written again. */
     LASTING(0.7),
+    /** The same in every episode, so that the disk calls recur: one writer at each node, which writes each key once. */
+    TOUR(1),
     /** So few requests that a node which was away for long still gets them from a log. */
     TRICKLING(0.08),
     /** Requests for the same keys arrive together, for a moment. */
@@ -135,6 +137,11 @@ public enum TrafficProfile {
                         new ClientGroup(count, 11, mixed),
                         new ClientGroup(count, 53, reads),
                         weak);
+            case TOUR ->
+                List.of(
+                        new ClientGroup(nodes, 250 / nodes, writes),
+                        new ClientGroup(nodes, 120 / nodes, reads),
+                        new ClientGroup(nodes, 30, weak.mix()));
             case TRICKLING -> List.of(new ClientGroup(nodes, 3, writes), new ClientGroup(nodes, 2, reads), weak);
             // In closed loops, since clients with a rate rarely meet.
             case BURST, DENSE ->

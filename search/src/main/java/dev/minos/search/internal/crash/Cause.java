@@ -1,12 +1,27 @@
 package dev.minos.search.internal.crash;
 
-/** What brings a step about, the easiest to repeat first. */
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.result.FaultWindow;
+import org.jspecify.annotations.Nullable;
+
+/** What a store is doing when it takes a step, the easiest to bring about first. */
 enum Cause {
     LOAD,
-    OPERATION,
     RESTART,
-    /** The recovery from a crash at another step. */
-    CRASH_POINT,
     /** An election, or a node that catches up. */
-    ABSENCE
+    ABSENCE,
+    OPERATION;
+
+    static Cause after(@Nullable FaultWindow fault) {
+        if (fault == null) {
+            return LOAD;
+        }
+        return switch (FaultKind.of(Fault.parse(fault.fault()))) {
+            case ADMIN, SNAPSHOT, PURGE -> OPERATION;
+            case KILL, STOP, UNSYNC_DROP, TORN_WRITE, RESTART, ROLL -> RESTART;
+            case SLOW_FSYNC, SLOW, CLOCK -> LOAD;
+            default -> ABSENCE;
+        };
+    }
 }

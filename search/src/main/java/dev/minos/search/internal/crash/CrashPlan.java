@@ -1,11 +1,9 @@
 package dev.minos.search.internal.crash;
 
-import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Isolate;
 import dev.minos.fault.Plan;
-import dev.minos.fault.PowerFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
@@ -16,22 +14,15 @@ import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
-import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.search.internal.crash.StepCauses.Guess;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds one episode of crash points. Times are in milliseconds. */
 final class CrashPlan {
     private static final Target IT = Target.of(Alias.IT);
-    private static final Pattern NUMBERED_NODE = Pattern.compile("\\b(n|follower-|other-)\\d+\\b");
 
     /** This time is long enough for some writes, and too short for most compactions, which would repair the damage. */
     private static final long WRITING = 150;
@@ -48,7 +39,7 @@ final class CrashPlan {
     private final boolean isStrict;
     private final boolean dependsOnDamagedNode;
     private final List<Plan.Step> steps = new ArrayList<>();
-    private final Set<Fault> rehearsed = new HashSet<>();
+
     private boolean needsLoad;
     private long waiting;
 
@@ -58,9 +49,7 @@ final class CrashPlan {
         this.rules = rules;
         this.map = map;
         this.isStrict = rules.isStrict() && context.choices().chance(Chance.STRICT_DISK);
-        double chance = rules.isAlone()
-                ? 1
-                : Chance.DEPEND_ON_DAMAGED + context.profile().ease();
+        double chance = Chance.DEPEND_ON_DAMAGED + context.profile().ease();
         this.dependsOnDamagedNode =
                 context.size() == 3 && mayIsolate() && context.choices().chance(chance);
     }
@@ -83,18 +72,10 @@ final class CrashPlan {
                 .toList();
     }
 
-    /** Shows the steps of the load, of each operation, and of recovery. */
-    Strategy.Draft survey(boolean withOperations) {
+    /** Shows the steps of the load and of recovery. */
+    Strategy.Draft survey() {
         long wait = context.cluster().snapshotsOften() ? SURVEY / 4 : SURVEY;
-        for (AdminFault operation : rules.operations()) {
-            if (withOperations && operation.target() == Target.Role.ONE) {
-                steps.add(When.then(wait).inject(operation, 1));
-                if (rules.operations().size() <= 2) {
-                    steps.add(When.then(WRITING).inject(operation, 1));
-                }
-                wait = WRITING;
-            }
-        }
+
         steps.add(When.then(wait).inject(restart(Target.Role.ALL), 1));
         return new Strategy.Draft(
                 context.cluster().snapshotsOften() ? TrafficProfile.LASTING : TrafficProfile.FILLING, steps);
@@ -108,7 +89,7 @@ final class CrashPlan {
                         && context.choices().chance(Chance.CRASH_ONE_NODE));
         Target target = isAlone ? IT : Target.Role.ALL;
         Fault fault = crash.of(target, context.choices().between(1, 1_000_000), isStrict);
-        steps.add(reach(step, true).inject(fault, crash == Crash.ERROR ? patience() : 1));
+        steps.add(reach(step).inject(fault, crash == Crash.ERROR ? patience() : 1));
         if (crash == Crash.ERROR) {
             // A store may stop serving after an error, so it is restarted. Its page cache goes too, since after a
             // failed fsync that shows data which the disk lacks.
@@ -123,68 +104,26 @@ final class CrashPlan {
         }
     }
 
-    /** Returns whether this fault may strike the recovery that ends the plan. Only a kill keeps all that a kill has left. */
-    boolean mayInterrupt(Crash crash) {
-        return crash == Crash.KILL || (crash != Crash.ERROR && lastFault() instanceof PowerFault);
-    }
-
-    /** Strikes a step of the recovery that ends the plan, which costs only a part of a restart. */
-    void interrupt(FileStep step, Crash crash) {
-        Fault fault = crash.of(lastFault().targets().get(0), context.choices().between(1, 1_000_000), isStrict);
-        steps.add(When.with(0)
-                .on(
-                        Trigger.Event.FILE,
-                        step.text(),
-                        0,
-                        limit(map.guess(step)) + context.profile().restart())
-                .inject(fault, 1));
-    }
-
-    private Fault lastFault() {
-        return steps.get(steps.size() - 1).fault();
-    }
-
-    private static long limit(Guess guess) {
-        return Millis.FILE_STEP_WAIT / 2 + 2 * guess.latest().delayMillis();
-    }
-
-    /** Adds what has brought the step about before, and returns the moment of the step. */
-    private When reach(FileStep step, boolean mayNest) {
-        Guess guess = map.guess(step);
-        FaultWindow before = guess.latest().cause();
-        Cause cause = guess.cause();
+    /** Adds what the step has followed before, and returns the moment of the step. */
+    private When reach(FileStep step) {
+        Cause cause = map.cause(step);
         When when = written();
         // A step may never come, so the wait allows only for one recovery, if one precedes it.
         long recovery = steps.isEmpty() && cause == Cause.LOAD
                 ? 0
                 : serving() + context.profile().restart();
         long limit = Math.min(patience(), Millis.FILE_STEP_WAIT + recovery);
-        limit = cause == Cause.LOAD || cause == Cause.ABSENCE ? limit : Math.max(limit, limit(guess));
-        if (before != null && cause == Cause.OPERATION && rehearsed.add(again(before))) {
-            // Its second run meets the files of the first, also when a fresh cluster replays the episode.
-            steps.add(when.inject(again(before), 1));
-            when = When.then(WRITING);
-        }
-        boolean nests = cause == Cause.CRASH_POINT && mayNest;
-        if (before != null && nests && (possible.contains(Crash.POWER) || !(again(before) instanceof PowerFault))) {
-            steps.add(reach(guess.earlierStep().orElseThrow(), false).inject(again(before), WRITING));
-            when = When.with(WRITING * 2 / 3);
-        } else if (cause == Cause.RESTART
-                || cause == Cause.CRASH_POINT
-                || step.previous().equals(FileStep.START)) {
+        if (cause == Cause.RESTART || step.previous().equals(FileStep.START)) {
             Crash quickest = possible.contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
             steps.add(when.inject(quickest.of(Target.Role.ALL, 0, false), WRITING));
-            when = cause == Cause.OPERATION ? written() : When.with(WRITING * 2 / 3);
+            when = When.with(WRITING * 2 / 3);
         } else if (cause == Cause.ABSENCE && mayIsolate()) {
             Target away = Target.parse(context.repertoire().reportsLeader() ? "leader" : "n1");
             steps.add(when.inject(new Isolate(away), 2 * context.failover()));
             when = When.with(0);
             limit += 2 * context.failover();
         }
-        if (before != null && cause == Cause.OPERATION) {
-            steps.add(when.inject(again(before), 1));
-            when = When.with(0);
-        } else if (cause == Cause.LOAD) {
+        if (cause == Cause.LOAD) {
             needsLoad |= map.interval(step) > 1_000;
             limit += Math.min(LONGEST_WAIT, map.interval(step));
         }
@@ -208,20 +147,6 @@ final class CrashPlan {
                 .filter(step -> map.interval(step) < WRITING)
                 .map(step -> When.then(0).on(Trigger.Event.FILE, step.text(), WRITING, limit))
                 .orElse(When.then(serving()));
-    }
-
-    /** The fault may come from a larger cluster, so the first node stands in for one that this cluster lacks. */
-    private Fault again(FaultWindow fault) {
-        String line = Objects.requireNonNullElse(fault.intent(), fault.fault());
-        return Fault.parse(NUMBERED_NODE
-                .matcher(line)
-                .replaceAll(node -> context.nodes().contains(node.group())
-                        ? node.group()
-                        : context.size() == 1 ? "n1" : node.group(1) + 1));
-    }
-
-    boolean dependsOnDamagedNode() {
-        return dependsOnDamagedNode;
     }
 
     /** Of three nodes, one falls behind and another leaves, so that the last damaged one has the only current copy. */

@@ -14,9 +14,9 @@ import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.Upgrades;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.search.internal.crash.StepCauses.Guess;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,18 +26,15 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns the steps by which a store changes its files, and strikes each with each fault (after PACE, OSDI 2016). Every kind
- * of step gets one fault before any gets a second, and the rare steps with a likely cause come first.
+ * Strikes the steps by which a store changes its files in situations that the {@link Sweep} does not have: in clusters,
+ * under every workload, and several in a row (after PACE, OSDI 2016). The steps take turns, the rare ones first.
  */
 public final class CrashPoints implements Strategy {
     private static final int VISITS = 6;
-    private static final int VISITS_OF_A_RECOVERY = 2;
-    private static final List<String> REPLACING = List.of("rename", "truncate", "delete");
 
     /** Each visit costs a restart or two, and an episode should end before later writes hide what the first one did. */
     private static final long RESTARTING_MILLIS = 4_000;
@@ -49,7 +46,7 @@ public final class CrashPoints implements Strategy {
     private final Map<Visit, Integer> tried = new HashMap<>();
     private final Map<FileStep, Integer> visited = new HashMap<>();
     private final Map<String, Integer> acted = new HashMap<>();
-    private final IdentityHashMap<Draft, List<Attempt>> running = new IdentityHashMap<>();
+    private final IdentityHashMap<Draft, List<Visit>> running = new IdentityHashMap<>();
 
     /** The faults that earlier searches have struck with, by the text of the step. */
     private final Map<String, List<String>> earlier = new HashMap<>();
@@ -65,7 +62,7 @@ public final class CrashPoints implements Strategy {
 
     /**
      * @param isStrict whether some power failures lose what only a strict disk loses
-     * @param isAlone whether the other strategies run only where this one cannot
+     * @param isAlone whether the search consists of the sweep
      */
     public record Rules(Promises promises, List<AdminFault> operations, boolean isStrict, boolean isAlone) {}
 
@@ -87,8 +84,6 @@ public final class CrashPoints implements Strategy {
             return crash.kind().verb();
         }
     }
-
-    private record Attempt(Visit visit, Guess guess) {}
 
     public CrashPoints(Rules rules) {
         this.rules = rules;
@@ -112,7 +107,7 @@ public final class CrashPoints implements Strategy {
                 && context.repertoire().events().contains(Trigger.Event.FILE)
                 && !CrashPlan.crashes(context, rules.promises()).isEmpty();
         double usual = context.elects() ? Share.CRASH_POINTS_BESIDE_CHAINS : Share.CRASH_POINTS;
-        boolean isNew = (!hasVisitedCluster && !context.isSingleNode()) || (!context.elects() && hasNewSteps(context));
+        boolean isNew = !hasVisitedCluster && !context.isSingleNode();
         double novelty = isNew ? 2 : hasMore(context) ? 1 : Decay.HALF;
         return canRun ? usual * novelty * context.profile().crashYield() : 0;
     }
@@ -120,13 +115,6 @@ public final class CrashPoints implements Strategy {
     @Override
     public boolean suitsOneNode() {
         return true;
-    }
-
-    private boolean hasNewSteps(DrawContext context) {
-        StepMap map = map(new Setup(context.cluster()));
-        return map.reachable()
-                .anyMatch(step ->
-                        visited.getOrDefault(step, 0) == 0 && map.guess(step).doubt() == 0);
     }
 
     boolean hasMore(DrawContext context) {
@@ -154,23 +142,17 @@ public final class CrashPoints implements Strategy {
         StepMap map = map(setup);
         CrashPlan plan = new CrashPlan(context, rules, map, crashes(context));
         int number = drawn.merge(setup, 1, Integer::sum);
-        // Every episode on such disks shows steps, but only a survey is sure to show those of the operations.
-        boolean showsOperations = number == 1
-                && (setup.isSingle() || drawn.size() == 1)
-                && !rules.operations().isEmpty();
-        if (showsOperations || visits(context).findAny().isEmpty()) {
-            return plan.survey(showsOperations);
+        if (visits(context).findAny().isEmpty()) {
+            return plan.survey();
         }
         // The load that rare steps need would soon repair what a busy one loses, so every third episode has none.
-        boolean isAllBusy = !plan.hasReplicas()
-                && !setup.snapshotsOften()
-                && number % 3 == (rules.operations().isEmpty() ? 2 : 0);
+        boolean isAllBusy = !plan.hasReplicas() && !setup.snapshotsOften() && number % 3 == 2;
         long each = 1 + context.profile().restart() + context.serving();
         long affordable = Math.max(RESTARTING_MILLIS, context.profile().faultTime()) / each;
-        long least = plan.hasReplicas() && !rules.isAlone() ? 1 : 2;
+        long least = plan.hasReplicas() ? 1 : 2;
         long count =
                 Math.max(least, Math.min(plan.hasReplicas() && context.elects() ? VISITS / 2 : VISITS, affordable));
-        List<Attempt> visits = new ArrayList<>();
+        List<Visit> visits = new ArrayList<>();
         for (long left = count; left > 0; left = plan.mayWaitLong() ? Math.min(1, left - 1) : left - 1) {
             // What a busy step loses is a few writes. It comes last, so that the final reads still miss them.
             boolean isBusy = count == 1
@@ -178,18 +160,14 @@ public final class CrashPoints implements Strategy {
                     : isAllBusy || (left == 1 && (!setup.isSingle() || (count > 2 && setup.snapshotsOften())));
             Visit visit = visits(context)
                     .min(Comparator.comparing((Visit one) -> map.isBusy(one.step()) != isBusy)
-                            .thenComparing(order(map)))
+                            .thenComparingInt(this::triesEver)
+                            .thenComparingInt(one -> visited.getOrDefault(one.step(), 0))
+                            .thenComparing(one -> map.cause(one.step()))
+                            .thenComparingInt(one -> acted.getOrDefault(StepMap.action(one.step()), 0)))
                     .orElseThrow();
             count(visit, 1);
-            visits.add(new Attempt(visit, map.guess(visit.step())));
+            visits.add(visit);
             plan.visit(visit.step(), visit.crash(), left == 1);
-            // The end of a cluster's plan needs the node of the last visit, which a step that does not come would lose.
-            if (left > 1 || !plan.hasReplicas() || (count == 1 && !plan.dependsOnDamagedNode())) {
-                for (Attempt next : ofRecovery(context, plan)) {
-                    visits.add(next);
-                    plan.interrupt(next.visit().step(), next.visit().crash());
-                }
-            }
         }
         hasVisitedCluster |= !context.isSingleNode();
         Draft draft = plan.finish();
@@ -197,51 +175,9 @@ public final class CrashPoints implements Strategy {
         return draft;
     }
 
-    /** Chooses untried visits of the steps that a recovery is likely to take, in the order in which it takes them. */
-    private List<Attempt> ofRecovery(DrawContext context, CrashPlan plan) {
-        StepMap map = map(new Setup(context.cluster()));
-        List<Attempt> chosen = new ArrayList<>();
-        for (int turn = 0; turn < VISITS_OF_A_RECOVERY; turn++) {
-            visits(context)
-                    .filter(visit -> triesEver(visit) == 0 && plan.mayInterrupt(visit.crash()))
-                    .map(visit -> new Attempt(visit, map.guess(visit.step())))
-                    .filter(one ->
-                            one.guess().cause() == Cause.RESTART && one.guess().doubt() == 0)
-                    .filter(one -> chosen.stream()
-                            .map(Attempt::visit)
-                            .allMatch(other -> other.crash() == one.visit().crash()))
-                    .min(Comparator.comparing(Attempt::visit, order(map)))
-                    .ifPresent(one -> {
-                        count(one.visit(), 1);
-                        chosen.add(one);
-                    });
-        }
-        chosen.sort(Comparator.comparingLong(one -> one.guess().latest().delayMillis()));
-        return chosen;
-    }
-
-    private Comparator<Visit> order(StepMap map) {
-        Map<String, Integer> ofKind = new HashMap<>();
-        ToIntFunction<FileStep> attempts = step -> visited.getOrDefault(step, 0) + map.causes.misses(step);
-        map.all().forEach(step -> ofKind.merge(map.kind(step), attempts.applyAsInt(step), Integer::sum));
-        Comparator<FileStep> steps = Comparator.comparingInt((FileStep step) ->
-                        ofKind.getOrDefault(map.kind(step), 0) + map.guess(step).doubt())
-                .thenComparingInt(attempts)
-                // The steps of a recovery are also struck after other visits.
-                .thenComparing(step -> map.guess(step).cause().compareTo(Cause.OPERATION) > 0)
-                .thenComparingInt(step -> acted.getOrDefault(StepMap.action(step), 0))
-                .thenComparing(step -> !map.guess(step).hasRecurred())
-                // Until a new file is renamed or an old one goes, a crash seldom matters.
-                .thenComparing(step -> REPLACING.stream()
-                        .noneMatch(verb ->
-                                step.operation().equals(verb) || step.previous().startsWith(verb)));
-        return Comparator.comparingInt((Visit visit) -> triesEver(visit) + (map.isDispensable(visit.step()) ? 2 : 0))
-                .thenComparing(Visit::step, steps);
-    }
-
     @Override
     public void dropped(Draft own) {
-        running.getOrDefault(own, List.of()).forEach(attempt -> count(attempt.visit(), -1));
+        running.getOrDefault(own, List.of()).forEach(visit -> count(visit, -1));
         running.remove(own);
     }
 
@@ -279,7 +215,7 @@ public final class CrashPoints implements Strategy {
     public void learn(Outcome any) {
         CrashRecord run = any.crashes();
         // The steps of another build would never come on a cluster of the first.
-        if (run.seen().isEmpty() || Upgrades.areIn(any.scenario())) {
+        if (run.seen().isEmpty() || any.draft().traffic() == TrafficProfile.TOUR || Upgrades.areIn(any.scenario())) {
             return;
         }
         Setup setup = new Setup(any.scenario());
@@ -289,17 +225,15 @@ public final class CrashPoints implements Strategy {
         }
         List<String> strikes = new ArrayList<>(run.struck());
         strikes.replaceAll(strike -> strike.replace(" strict at ", " at "));
-        for (Attempt attempt : running.getOrDefault(any.draft(), List.of())) {
-            Visit visit = attempt.visit();
+        for (Visit visit : running.getOrDefault(any.draft(), List.of())) {
+
             boolean hasCome =
                     strikes.remove(visit.verb() + " at " + visit.step().text());
-            count(visit, hasCome ? 0 : -1);
-            // A step is never armed if the crash point that causes it does not come, which is a miss too.
-            boolean wasAwaited = run.hasAwaited(visit.step())
-                    || attempt.guess().earlierStep().filter(run::hasAwaited).isPresent();
+            boolean wasAwaited = run.awaiting(visit.step().text()).isPresent();
+            count(visit, hasCome || wasAwaited ? 0 : -1);
             // After a failure, the store may have been unable to take any step.
             if (hasCome || (wasAwaited && (any.hasPassed() || run.struck().isEmpty()))) {
-                map(setup).causes.awaited(visit.step(), attempt.guess(), hasCome);
+                map(setup).awaited(visit.step(), hasCome);
             }
         }
         hasStruck = !run.struck().isEmpty();

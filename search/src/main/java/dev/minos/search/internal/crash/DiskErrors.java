@@ -19,24 +19,17 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
-import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 
 /**
- * Lets each form of I/O error meet each activity of a store, in the files that the activity uses. An error in all files
- * would nearly always hit the log first, and end the node before it has touched another. The store then writes on, may
- * repeat the activity, and crashes, so that its memory cannot hide the harm. Times are in milliseconds.
+ * Lets each lasting form of I/O error, in all files, meet each activity of a store. The {@link Sweep} fails single calls.
+ * The store then writes on, and crashes, so that its memory cannot hide the harm. Times are in milliseconds.
  */
 public final class DiskErrors implements Strategy {
-    private static final String ALL_FILES = "**";
+
     private static final int MOST_ROUNDS = 3;
     /** A store changes some of its files in this time, and a crash takes effect. */
     private static final long MOMENT = 400;
@@ -44,14 +37,12 @@ public final class DiskErrors implements Strategy {
     private static final long POWER_FAILURE = 5_000;
 
     private final List<AdminFault> operations;
-    /** The globs of the files that each activity has been seen to change. */
-    private final Map<Activity, Set<String>> files = new HashMap<>();
-    /** The most writes to such files in one episode, by their glob. */
-    private final Map<String, Long> writes = new TreeMap<>();
-
-    private final Set<String> synced = new HashSet<>();
-    /** Requests wait for the fsyncs of these files, so an error there would end the node before an operation began. */
-    private final Set<String> logs = new HashSet<>();
+    /** @param detail the name of an operation; empty for any other cause */
+    private record Activity(Cause cause, String detail) {
+        static final Activity LOAD = new Activity(Cause.LOAD, "");
+        static final Activity RESTART = new Activity(Cause.RESTART, "");
+        static final Activity ABSENCE = new Activity(Cause.ABSENCE, "");
+    }
 
     private record Meeting(FaultTemplate error, Activity activity) {
         /** A recovery mostly reads, and everything else mostly writes. */
@@ -98,27 +89,6 @@ public final class DiskErrors implements Strategy {
     }
 
     @Override
-    public void learn(Outcome any) {
-        for (CrashRecord.Seen seen : any.crashes().seen()) {
-            String glob = seen.step().glob();
-            if (seen.step().operation().equals("write")) {
-                writes.merge(glob, seen.count(), Math::max);
-            } else if (seen.step().operation().equals("fsync")) {
-                synced.add(glob);
-                if (seen.cause() == null
-                        && seen.count()
-                                > any.took().toSeconds() * any.scenario().nodes()) {
-                    logs.add(glob);
-                }
-            }
-            if (seen.count() > 0) {
-                files.computeIfAbsent(Activity.after(seen.cause()).get(0), unused -> new HashSet<>())
-                        .add(glob);
-            }
-        }
-    }
-
-    @Override
     public Draft draw(DrawContext context) {
         List<Activity> activities = new ArrayList<>(List.of(Activity.LOAD, Activity.RESTART));
         if (context.size() >= 3 && context.repertoire().removal() != null) {
@@ -154,8 +124,8 @@ public final class DiskErrors implements Strategy {
         String node = operation != null
                 ? context.nodeFor(operation)
                 : mayHitAll && choices.chance(Chance.ERROR_AT_ALL_NODES) ? "all" : choices.any(context.nodes());
-        String glob = glob(meeting, context);
-        Fault error = context.aim(meeting.error.onFiles(glob), node);
+
+        Fault error = context.aim(meeting.error, node);
         // A step that follows a crash begins once the nodes are up, which may be before they have a leader.
         long writing = MOMENT + context.serving() - context.profile().restart();
         When when = When.then(steps.isEmpty() ? MOMENT : writing);
@@ -178,7 +148,7 @@ public final class DiskErrors implements Strategy {
             // The first run leaves files for the second to replace.
             steps.add(when.inject(run, 1));
             // A node whose log was not synced must not recover from the page cache, so it stays down until the crash.
-            boolean lasts = meeting.error.fails(Operation.FSYNC) && glob.equals(ALL_FILES);
+            boolean lasts = meeting.error.fails(Operation.FSYNC);
             steps.add(When.then(2 * MOMENT).inject(error, lasts ? 2 * hold + POWER_FAILURE : hold));
             steps.add(When.with(MOMENT / 8).inject(run, 1));
             when = When.instead(hold + 2 * MOMENT);
@@ -197,19 +167,5 @@ public final class DiskErrors implements Strategy {
             when = When.then(writing);
         }
         steps.add(when.inject(context.aim(crash, "all"), 1));
-    }
-
-    /** Files that get many writes and are synced hold the data, so they weigh most. */
-    private String glob(Meeting meeting, DrawContext context) {
-        Set<String> changed = files.getOrDefault(meeting.activity, Set.of());
-        List<String> globs = new ArrayList<>(List.of(ALL_FILES));
-        writes.keySet().stream()
-                .filter(glob -> meeting.error.fails(Operation.READ) || changed.contains(glob))
-                .filter(glob -> !meeting.error.fails(Operation.FSYNC) || synced.contains(glob))
-                .filter(glob -> meeting.activity.cause() != Cause.OPERATION || !logs.contains(glob))
-                .forEach(globs::add);
-        ToDoubleFunction<String> size =
-                glob -> Math.sqrt(1.0 + writes.getOrDefault(glob, 0L)) * (synced.contains(glob) ? 1 : Decay.STRONG);
-        return context.choices().leastTried(meeting.name(), globs, glob -> glob, size);
     }
 }

@@ -1,30 +1,26 @@
 package dev.minos.search.internal.crash;
 
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.shrink.CrashRecord.Seen;
-import dev.minos.search.internal.crash.StepCauses.Guess;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The steps that one kind of cluster takes, and how often. */
 final class StepMap {
-    private static final Pattern FILE_NAME = Pattern.compile("/.*?(\\.[^/]*)?$");
 
-    final StepCauses causes = new StepCauses();
     private final Map<FileStep, Known> steps = new LinkedHashMap<>();
-    private final Set<String> changedPaths = new HashSet<>();
-    private final Map<FileStep, String> kinds = new HashMap<>();
+    private long millis;
 
     private final Map<String, Long> syncs = new HashMap<>();
 
@@ -33,21 +29,21 @@ final class StepMap {
     private static final class Known {
         long count;
         long bursts;
+        int misses;
+        Cause cause = Cause.OPERATION;
     }
 
     void learn(CrashRecord run, Duration took) {
-        causes.learn(run, took);
-        kinds.clear();
+        millis += took.toMillis();
 
         for (Seen seen : run.seen()) {
             if (seen.count() > 0) {
                 Known known = steps.computeIfAbsent(seen.step(), unused -> new Known());
                 known.count += seen.count();
-                known.bursts += seen.occurrences().size();
+                known.bursts += seen.bursts();
+                known.cause = Collections.min(List.of(known.cause, Cause.after(seen.cause())));
                 if (seen.step().operation().equals("fsync")) {
                     syncs.merge(seen.step().path(), seen.count(), Long::sum);
-                } else {
-                    changedPaths.add(seen.step().path());
                 }
             }
         }
@@ -64,43 +60,28 @@ final class StepMap {
                 .toList();
     }
 
-    Set<FileStep> all() {
-        return steps.keySet();
+    void awaited(FileStep step, boolean hasCome) {
+        of(step).misses = hasCome ? 0 : of(step).misses + 1;
     }
 
-    /**
-     * Steps are of one kind if they do the same to files with the same top directory and extension, such as the tables
-     * of a database. All fsyncs that follow no change, as those of a whole directory at a start, are one kind.
-     */
-    String kind(FileStep step) {
-        return kinds.computeIfAbsent(step, this::classify);
-    }
-
-    private String classify(FileStep step) {
-        FileStep before = FileStep.parse(step.previous());
-        boolean followsChange = !before.operation().equals("fsync") && changedPaths.contains(before.path());
-        String files = FILE_NAME.matcher(step.path()).replaceFirst("/$1");
-        return step.operation().equals("fsync") && !followsChange
-                ? "idle fsync"
-                : step.operation() + " " + files + " " + before.operation();
-    }
-
-    /** These steps are still worth waiting for, the rarest first. */
+    /** These steps are still worth waiting for, the rarest first. Those of operations are left to the sweep. */
     Stream<FileStep> reachable() {
         return steps.keySet().stream()
-                .filter(step -> isBusy(step) || causes.best(step).isPresent())
+                .filter(step -> isBusy(step)
+                        || (cause(step) != Cause.OPERATION
+                                && of(step).misses < Share.MISSES_PER_STEP
+                                && !isDispensable(step)))
                 .sorted(Comparator.comparingLong((FileStep step) -> of(step).bursts)
                         .thenComparingLong(step -> of(step).count));
     }
 
-    /** The load alone brings a busy step, and is the last resort for any other. */
-    Guess guess(FileStep step) {
-        return isBusy(step) ? StepCauses.OF_LOAD : causes.best(step).orElse(StepCauses.OF_LOAD);
+    Cause cause(FileStep step) {
+        return isBusy(step) ? Cause.LOAD : of(step).cause;
     }
 
     /** The mean time between two of them, in milliseconds. */
     long interval(FileStep step) {
-        return causes.millis() / Math.max(1, isBusy(step) ? of(step).count : of(step).bursts);
+        return millis / Math.max(1, isBusy(step) ? of(step).count : of(step).bursts);
     }
 
     /** Returns whether it is among the most frequent, which carry the clients' writes. */
@@ -109,11 +90,11 @@ final class StepMap {
     }
 
     /** Returns whether its file is never synced, as a text log is not, while another is synced all the time. */
-    boolean isDispensable(FileStep step) {
+    private boolean isDispensable(FileStep step) {
         return step.operation().equals("write")
                 && step.previous().equals(action(step))
                 && !syncs.containsKey(step.path())
-                && syncs.values().stream().anyMatch(count -> count * 1_000 > causes.millis());
+                && syncs.values().stream().anyMatch(count -> count * 1_000 > millis);
     }
 
     /** The step without its context. */

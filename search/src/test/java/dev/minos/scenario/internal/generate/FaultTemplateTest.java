@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 final class FaultTemplateTest {
     @Test
-    void aGlobDoesNotChangeWhichRequestFails() {
-        for (FaultTemplate any : FaultTemplate.of(FaultKind.DISK_ERROR)) {
-            FaultTemplate error = any.onFiles("threads/write-ahead*");
+    void anErrorKnowsWhichRequestItFails() {
+        for (FaultTemplate error : FaultTemplate.of(FaultKind.DISK_ERROR)) {
+
             DiskTroubleFault parsed = (DiskTroubleFault) error.sample("n1", "n2");
             assertEquals(
                     ((DiskTrouble.Faulty) parsed.trouble()).operations(),

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Need;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -30,15 +29,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,7 +69,6 @@ final class CrashPointsTest {
     }
 
     private int skipped;
-    private Predicate<String> isArmed = step -> true;
 
     @TempDir
     Path run;
@@ -84,7 +79,7 @@ final class CrashPointsTest {
                 {"create log following start": {"count": 0}, "%s": {"count": 900, "first": 1},
                  "%s": {"count": 1, "first": 11}, "%s": {"count": 2, "first": 21}}""".formatted(APPEND, RENAME, REPAIR));
         Files.writeString(run.resolve("faults.jsonl"), """
-                {"time": 10, "id": 1, "phase": "installed", "fault": "admin compact n1", "intent": "admin compact one"}
+                {"time": 10, "id": 1, "phase": "installed", "fault": "isolate n1", "intent": "isolate leader"}
                 {"time": 20, "id": 2, "phase": "installed", "fault": "torn-write n1", "intent": "torn-write all", \
                 "nodes": ["n1"], "evidence": {"n1": "torn: log", "step": "%s", "disk": "a harsh disk"}}
                 """.formatted(APPEND));
@@ -97,7 +92,7 @@ final class CrashPointsTest {
     private Scenario ran(CrashPoints points, boolean passes) throws IOException {
         Generator.Episode drawn = generator.draw(0, DISKS, SPEED, points::draw);
         Scenario scenario = drawn.scenario();
-        for (String step : awaited(scenario).stream().filter(isArmed).toList()) {
+        for (String step : awaited(scenario)) {
             Files.writeString(
                     run.resolve("faults.jsonl"),
                     "{\"id\": %d, \"phase\": \"skipped\", \"fault\": \"kill it\", \"trigger\": {\"on\": \"file %s within 1s\"}}%n"
@@ -117,34 +112,6 @@ final class CrashPointsTest {
                 .map(Trigger::argument)
                 .filter(step -> !step.isEmpty())
                 .toList();
-    }
-
-    @Test
-    void eachKindOfStepIsStruckBeforeTheOtherFilesOfAKind() throws IOException {
-        List<String> distinct = List.of(
-                "write control following fsync control",
-                "fsync control following write control",
-                "write db/a.index following fsync db/a.index");
-        Map<String, Integer> counts = new LinkedHashMap<>(Map.of(APPEND, 9_000));
-        for (int table = 0; table < 100; table++) {
-            String path = "db/" + "t".repeat(table + 1) + ".rows";
-            counts.put("write " + path + " following fsync " + path, 70);
-            counts.put("fsync " + path + " following write " + path, 70);
-            counts.put("fsync " + "d".repeat(table + 1) + " following start", 70);
-        }
-        distinct.forEach(step -> counts.put(step, 90));
-        Files.writeString(
-                run.resolve(RunEvents.STEPS),
-                counts.entrySet().stream()
-                        .map(step -> "\"%s\": {\"count\": %d}".formatted(step.getKey(), step.getValue()))
-                        .collect(Collectors.joining(",", "{", "}")));
-        CrashPoints points = points(Promises.DEFAULT);
-        Set<String> early = new HashSet<>();
-        for (int episode = 0; episode < 4; episode++) {
-            early.addAll(awaited(ran(points, true)));
-        }
-
-        assertTrue(early.containsAll(distinct), early::toString);
     }
 
     /** Records faults that begin at 10, 20, ... seconds and last eight, and steps with the seconds at which they came. */
@@ -176,54 +143,13 @@ final class CrashPointsTest {
     }
 
     @Test
-    void aStepIsAwaitedAfterWhatBringsItMostOftenAndForAsLongAsThatTakes() throws IOException {
-        String once = "delete old following create b";
-        record(
-                List.of("admin vacuum n1", "admin compact n1", "admin vacuum n1", "admin compact n1"),
-                Map.of(once, List.of(11), RENAME, List.of(11, 26, 46)));
-
-        Scenario scenario = afterTheSurvey();
-
-        assertEquals("admin compact n1", scenario.faults().get(0).line());
-        assertEquals(RENAME, awaited(scenario).get(0));
-        Duration limit = Objects.requireNonNull(scenario.triggers().get(0).limit());
-        assertTrue(limit.toSeconds() > 6, scenario.triggers()::toString);
-    }
-
-    @Test
-    void theRecoveryFromOneCrashIsStruckInTheOrderOfItsSteps() throws IOException {
-        String late = "create lock following start";
-        record(
-                List.of("kill n1", "kill n1", "admin compact n1"),
-                Map.of(REPAIR, List.of(11, 21), late, List.of(12, 22), RENAME, List.of(31)));
-
-        Scenario scenario = afterTheSurvey();
-
-        assertEquals(List.of(RENAME, REPAIR, late), awaited(scenario).subList(0, 3));
-        // A power failure would drop what the kill has left behind, before the store has read it.
-        for (String line : scenario.plan().lines().subList(3, 5)) {
-            assertTrue(line.matches("with .*: kill \\w+"), line);
-        }
-    }
-
-    @Test
     void manyWritesAtOnceDoNotMakeAStepBusy() throws IOException {
-        record(List.of("admin compact n1"), Map.of(BULK, List.of(11)));
+        record(List.of("kill n1"), Map.of(BULK, List.of(11)));
 
         Scenario scenario = afterTheSurvey();
 
-        assertEquals("admin compact n1", scenario.faults().get(0).line());
+        assertEquals("kill all", scenario.faults().get(0).line());
         assertEquals(List.of(BULK, BULK, APPEND), awaited(scenario));
-    }
-
-    @Test
-    void aCauseFromALargerClusterAimsAtANodeOfThisOne() throws IOException {
-        Path faults = run.resolve("faults.jsonl");
-        Files.writeString(faults, Files.readString(faults).replace("compact one", "compact n5"));
-
-        assertEquals(
-                "admin compact n1",
-                untried(Promises.DEFAULT).get(0).faults().get(0).line());
     }
 
     @Test
@@ -265,87 +191,14 @@ final class CrashPointsTest {
         return all;
     }
 
-    /** The repair has not followed these plain crashes, so it needs the torn write. */
-    private void recordPlainCrashes() throws IOException {
-        for (int id = 3; id < 6; id++) {
-            Files.writeString(
-                    run.resolve("faults.jsonl"),
-                    "{\"time\": 30, \"id\": %d, \"phase\": \"installed\", \"fault\": \"kill n1\"}%n".formatted(id),
-                    StandardOpenOption.APPEND);
-        }
-    }
-
-    @Test
-    void aStepIsGivenUpIfTheCrashPointBeforeItNeverComes() throws IOException {
-        recordPlainCrashes();
-        CrashPoints points = points(Promises.DEFAULT);
-        ran(points, true);
-        isArmed = step -> !step.equals(REPAIR);
-        ran(points, true);
-
-        List<String> next = ran(points, true).plan().lines();
-
-        assertFalse(next.stream().anyMatch(line -> line.endsWith(": torn-write all")), next::toString);
-    }
-
-    @Test
-    void aMissedStepIsAwaitedAgainOnceItHasComeAgain() throws IOException {
-        record(List.of(), Map.of(RENAME, List.of(1)));
-        FileStep step = FileStep.parse(RENAME);
-        StepCauses causes = new StepCauses();
-        for (int miss = 0; miss < 3; miss++) {
-            causes.learn(CrashRecord.read(run), QUICK);
-            causes.awaited(step, causes.best(step).orElseThrow(), false);
-            assertEquals(Optional.empty(), causes.best(step));
-        }
-        causes.learn(CrashRecord.read(run), QUICK);
-        assertEquals(Optional.empty(), causes.best(step));
-    }
-
-    @Test
-    void theNodeThatAClusterDependsOnIsNeverNamedByAStepOfItsRecovery() throws IOException {
-        record(List.of("kill n1", "kill n1", "admin compact n1"), Map.of(REPAIR, List.of(11, 21), RENAME, List.of(31)));
-        StoreProfile slow = StoreProfile.assumed(9_000, 9_000, 9_000);
-        Set<Boolean> endings = new HashSet<>();
-        for (int episode = 1; episode < 20; episode++) {
-            CrashPoints points = points(Promises.DEFAULT);
-            ran(points, true);
-            Scenario scenario =
-                    generator.draw(episode, DISKS, slow, points::draw).scenario();
-            String plan = scenario.plan().lines().toString();
-            assertEquals(!plan.contains("other-1"), plan.contains(REPAIR), plan);
-            endings.add(plan.contains(REPAIR));
-        }
-        assertEquals(Set.of(true, false), endings);
-    }
-
-    @Test
-    void aRecoveryThatWasStruckDoesNotCountAgainstItsLaterSteps() throws IOException {
-        record(List.of("kill n1", "kill n1"), Map.of(REPAIR, List.of(11, 31)));
-        // The second kill was healed at 28 s, when the process ran again.
-        Files.writeString(run.resolve("events.jsonl"), """
-                {"time": 28000000000, "event": "restart", "node": "n1", "phase": "began"}
-                {"time": 30000000000, "event": "restart", "node": "n1", "phase": "ended"}
-                """);
-        Files.writeString(run.resolve("faults.jsonl"), """
-                {"time": 29000000000, "id": 3, "phase": "installed", "fault": "kill n1", "evidence": {"step": "%s"}}
-                """.formatted(RENAME), StandardOpenOption.APPEND);
-        StepCauses causes = new StepCauses();
-
-        causes.learn(CrashRecord.read(run), QUICK);
-
-        assertEquals(2.0 / 3, causes.best(FileStep.parse(REPAIR)).orElseThrow().chance());
-    }
-
     @Test
     void rareStepsComeFirstEachAfterWhatBroughtItAbout() throws IOException {
-        recordPlainCrashes();
+
         List<Scenario> all = untried(Promises.DEFAULT);
 
         assertEquals(4, all.size(), "ten visits, of which four are at the busy step");
-        assertEquals(
-                "admin compact one", all.get(0).plan().steps().get(0).fault().line());
-        assertEquals(List.of(RENAME, APPEND, REPAIR, APPEND), awaited(all.get(0)));
+        assertEquals("kill all", all.get(0).plan().steps().get(0).fault().line());
+        assertEquals(List.of(REPAIR, RENAME, APPEND), awaited(all.get(0)));
     }
 
     @Test
@@ -358,13 +211,6 @@ final class CrashPointsTest {
         assertEquals(
                 List.of("At 0.0 s, n1 lost power (n1: lost log)."),
                 DiskFaults.sentences(CrashRecord.read(run).faults()));
-    }
-
-    @Test
-    void aPrimaryThatIsNeverReplacedLeavesMoreTimeForCrashPoints() {
-        Promises primary = new Promises(false, 1, Set.of(Hazard.values()));
-        assertEquals(0.6, points(Promises.DEFAULT).share(generator.context(DISKS, SPEED)));
-        assertEquals(0.9, points(primary).share(generator(primary).context(DISKS, SPEED)));
     }
 
     @Test
