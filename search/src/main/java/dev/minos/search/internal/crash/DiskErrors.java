@@ -37,6 +37,9 @@ public final class DiskErrors implements Strategy {
     private static final long POWER_FAILURE = 5_000;
 
     private final List<AdminFault> operations;
+
+    /** The sweep has no full disks, so the first round is one under load. */
+    private boolean hasRun;
     /** @param detail the name of an operation; empty for any other cause */
     private record Activity(Cause cause, String detail) {
         static final Activity LOAD = new Activity(Cause.LOAD, "");
@@ -72,7 +75,9 @@ public final class DiskErrors implements Strategy {
 
     @Override
     public double share(DrawContext context) {
-        double usual = context.elects() ? Share.DISK_ERRORS_BESIDE_CHAINS : Share.DISK_ERRORS;
+        double usual = context.elects()
+                ? Share.DISK_ERRORS_BESIDE_CHAINS
+                : hasRun ? Share.DISK_ERRORS : Share.DISK_ERRORS_UNTRIED;
         return errors(context).isEmpty() || context.suddenCrashes().isEmpty()
                 ? 0
                 : usual * context.profile().crashYield();
@@ -104,7 +109,11 @@ public final class DiskErrors implements Strategy {
         for (int round = 0;
                 round < MOST_ROUNDS && context.cost(steps) <= context.profile().faultTime();
                 round++) {
-            round(context, context.choices().leastTried("error", meetings, Meeting::name, Meeting::weight), steps);
+            List<Meeting> due = Choices.preferring(
+                    meetings,
+                    one -> hasRun || (one.error.kind() == FaultKind.DISK_FULL && one.activity.equals(Activity.LOAD)));
+            hasRun = true;
+            round(context, context.choices().leastTried("error", due, Meeting::name, Meeting::weight), steps);
         }
         return new Draft(TrafficProfile.LASTING, steps);
     }

@@ -31,6 +31,9 @@ public record Phase(Kind kind, String operation) {
     /** Work in the background is recorded for this long, and a store that has met an error has this long to take writes. */
     private static final long MOMENT = 250;
 
+    /** Stores often back off for a second after an error, and clean up only then. */
+    private static final long BACK_OFF = 2_000;
+
     /** The disk holds the fsync after a failed one for longer than this, so that it cannot repair the loss. */
     private static final long INSTANT = 30;
 
@@ -118,14 +121,16 @@ public record Phase(Kind kind, String operation) {
         SweepFault fault = trial.fault();
         boolean syncs = trial.call().step().operation().equals("fsync");
         long pause = isOperation() ? length : 0;
+        long wait = fault == SweepFault.ERROR_AND_POWER || isRecovery() ? MOMENT : BACK_OFF;
         if (isOperation() && (fault == SweepFault.ERROR_AND_RETRY || (fault == SweepFault.ERROR_AND_KILL && !syncs))) {
-            steps.add(written(When.with(pause), WRITES_AFTER_FAULT, MOMENT).inject(run(), 1));
+            steps.add(written(When.with(pause), WRITES_AFTER_FAULT, wait).inject(run(), 1));
             pause += length;
+            wait = MOMENT;
         }
         int writes = !isOperation() && fault == SweepFault.ERROR_AND_RETRY ? RECORDED_WRITES : WRITES_AFTER_FAULT;
         When end = kind == Kind.WRITES && syncs && fault == SweepFault.ERROR_AND_POWER
                 ? When.instead(INSTANT)
-                : written(When.instead(pause), writes, MOMENT + (isOperation() ? 0 : 2 * length));
+                : written(When.instead(pause), writes, wait + (isOperation() ? 0 : 2 * length));
         steps.add(end.inject(ofAll(fault.atEnd), 1));
     }
 

@@ -187,16 +187,17 @@ public final class Sweep implements Strategy {
                                 .thenComparingInt(trial -> rank(trial, known)));
     }
 
-    /** An ordinary search may end long before its sweep, so there the errors of some fsyncs go ahead of all else. */
+    /** An ordinary search may end long before its sweep, so there the errors of the key calls go ahead of all else. */
     private boolean goesAhead(Trial trial) {
-        return syncs(trial.call()) && trial.fault().isError() && !rules.isAlone();
+        return isKey(trial.call()) && trial.fault().isError() && !rules.isAlone();
     }
 
-    private static boolean syncs(Tour.Call call) {
-        return call.trigger().startsWith("fsync ") && !call.phase().isRecovery();
+    private static boolean isKey(Tour.Call call) {
+        return call.phase().kind() == Phase.Kind.WRITES
+                || (call.trigger().startsWith("fsync ") && !call.phase().isRecovery());
     }
 
-    /** Every call gets one fault before any gets a second, and fsyncs and reads come first. */
+    /** Every call gets one fault before any gets a second, and key calls and reads come first. */
     private int rank(Trial trial, SweepRecord known) {
         Tour.Call call = trial.call();
 
@@ -207,7 +208,7 @@ public final class Sweep implements Strategy {
 
         return goesAhead(trial)
                 ? turn - faults.size()
-                : 2 * turn + (syncs(call) || call.phase().kind() == Phase.Kind.READS ? 0 : 1);
+                : 2 * turn + (isKey(call) || call.phase().kind() == Phase.Kind.READS ? 0 : 1);
     }
 
     @Override
