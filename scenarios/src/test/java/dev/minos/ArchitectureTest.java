@@ -107,7 +107,8 @@ final class ArchitectureTest {
             "scenario.internal.shrink",
             // The search has no public API, and its page looks like a report.
             "search.internal",
-            "search.internal.crash",
+            "search.internal.finding",
+            "scenario.internal.strategy",
             "scenario.internal.generate",
             "report.internal.html",
             "scenario.internal.output.JUnitXml",

@@ -1,7 +1,7 @@
 package dev.minos.scenario;
 
-import dev.minos.scenario.internal.generate.Nightly;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
 

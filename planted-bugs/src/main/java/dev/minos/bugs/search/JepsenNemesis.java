@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Combinations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ final class JepsenNemesis {
         Generator generator = new Generator(repertoire, new SplittableRandom(seed).nextLong() + number);
         ClusterSettings cluster = new ClusterSettings(NODES, Map.of(), Set.of());
         for (long episode = 1; ; episode++) {
-            Generator.Episode drawn = generator.episode(episode, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, 1);
+            Generator.Episode drawn = generator.episode(
+                    episode, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, Combinations.rounds(1));
             if (drawn.workload().equals(repertoire.mainWorkload())) {
                 return ScenarioBuilder.of(drawn.scenario(), draft -> {
                     draft.name = "test-" + number;

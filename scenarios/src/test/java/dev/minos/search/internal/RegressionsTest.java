@@ -6,6 +6,8 @@ import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.strategy.PlannedEpisode;
+import dev.minos.search.internal.finding.SearchRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

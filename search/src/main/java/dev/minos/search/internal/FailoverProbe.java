@@ -18,6 +18,8 @@ import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.strategy.Measurements;
+import dev.minos.search.internal.finding.SearchRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +88,11 @@ final class FailoverProbe implements Strategy.First {
         return isPending(context)
                 ? !context.cluster().hasShortenedTimeouts()
                 : removal != null && !removal.kind().impact().restartsNodes() && untestedBound > context.failover();
+    }
+
+    @Override
+    public boolean isProbe() {
+        return true;
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
+import dev.minos.scenario.internal.strategy.PlannedEpisode;
+import dev.minos.search.internal.finding.SearchRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

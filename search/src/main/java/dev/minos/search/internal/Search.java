@@ -20,7 +20,18 @@ import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.search.internal.Findings.Found;
+import dev.minos.scenario.internal.strategy.Measurements;
+import dev.minos.scenario.internal.strategy.PlannedEpisode;
+import dev.minos.search.internal.finding.Entry;
+import dev.minos.search.internal.finding.EpisodeResult;
+import dev.minos.search.internal.finding.Findings;
+import dev.minos.search.internal.finding.Findings.Found;
+import dev.minos.search.internal.finding.KnownFindings;
+import dev.minos.search.internal.finding.Replays;
+import dev.minos.search.internal.finding.SearchDirectory;
+import dev.minos.search.internal.finding.SearchRecord;
+import dev.minos.search.internal.finding.Suspects;
+import dev.minos.search.internal.finding.Triage;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -125,7 +136,8 @@ public final class Search {
                 regressions.add(entry.name(), entry.reproduction(), system, scope);
             }
         }
-        replays = new Replays(settings, findings);
+        replays = new Replays(
+                new Replays.Settings(settings.time(), settings.replays(), settings.stopsAtFinding()), findings);
         limit = new JobLimit(settings.jobs(), settings.mostJobs());
         mostAtOnce = settings.jobs();
         this.system = system;

@@ -7,7 +7,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
-import dev.minos.search.internal.crash.Sweep;
+import dev.minos.scenario.internal.strategy.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,5 @@
 /**
- * The engine of {@code minos search}, its journals and its page. It is not API.
+ * The engine of {@code minos search}. It is not API.
  *
  * <p>An episode begins when a job of {@code Search} asks {@code Episodes} for work. {@code StrategyPicker} draws a new
  * cluster if the job's has paid for its start, and takes the strategy whose turn it is from the {@code Scheduler}.

@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.strategy.Combinations;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,12 @@ final class GeneratedEpisodesTest {
                 true,
                 Promises.DEFAULT);
         return new Generator(repertoire, 1)
-                .episode(1, ClusterSettings.plain(repertoire), Duration.ofSeconds(1), Duration.ZERO, 1)
+                .episode(
+                        1,
+                        ClusterSettings.plain(repertoire),
+                        Duration.ofSeconds(1),
+                        Duration.ZERO,
+                        Combinations.rounds(1))
                 .scenario();
     }
 

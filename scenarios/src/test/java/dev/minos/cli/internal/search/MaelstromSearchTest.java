@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Combinations;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
@@ -48,7 +49,12 @@ final class MaelstromSearchTest {
         Generator generator = new Generator(repertoire, 1);
         return IntStream.rangeClosed(1, 100)
                 .mapToObj(number -> generator
-                        .episode(number, ClusterSettings.plain(repertoire), Duration.ofSeconds(1), Duration.ZERO, 1)
+                        .episode(
+                                number,
+                                ClusterSettings.plain(repertoire),
+                                Duration.ofSeconds(1),
+                                Duration.ZERO,
+                                Combinations.rounds(1))
                         .scenario())
                 .toList();
     }

@@ -13,6 +13,9 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.strategy.Chains;
+import dev.minos.scenario.internal.strategy.Combinations;
+import dev.minos.scenario.internal.strategy.ShortChain;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -160,8 +163,8 @@ final class GeneratorTest {
         Set<String> losing = Set.of("flip-bit", "truncate", "tear", "lose-file", "wipe");
         Set<Long> counts = new HashSet<>();
         for (int number = 1; number <= 200; number++) {
-            Generator.Episode episode =
-                    generator.episode(number, ClusterSettings.plain(usual), Generator.USUAL_FAILOVER, MARGIN, 1);
+            Generator.Episode episode = generator.episode(
+                    number, ClusterSettings.plain(usual), Generator.USUAL_FAILOVER, MARGIN, Combinations.rounds(1));
             counts.add(verbs(episode).stream().filter(losing::contains).count());
         }
         assertEquals(Set.of(0L, 1L), counts);
@@ -230,7 +233,7 @@ final class GeneratorTest {
 
         for (int number = 1; number <= 40; number++) {
             String workload = generator
-                    .episode(number, plain, Generator.USUAL_FAILOVER, MARGIN, 1)
+                    .episode(number, plain, Generator.USUAL_FAILOVER, MARGIN, Combinations.rounds(1))
                     .workload();
             assertFalse(workload.equals("registers"));
         }

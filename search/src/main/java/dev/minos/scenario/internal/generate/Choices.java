@@ -60,7 +60,7 @@ public final class Choices {
     }
 
     /** The same for options in descending order of weight: each weighs {@code ratio} times the one before. */
-    <T> T leastTried(String subject, List<T> options, double ratio) {
+    public <T> T leastTried(String subject, List<T> options, double ratio) {
         return leastTried(subject, options, String::valueOf, option -> Math.pow(ratio, options.indexOf(option)));
     }
 
@@ -76,12 +76,12 @@ public final class Choices {
         };
     }
 
-    FaultTemplate fault(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {
+    public FaultTemplate fault(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {
         return leastTried(
                 subject, faults, FaultTemplate::text, one -> one.weight() * weight.applyAsDouble(FaultFamily.of(one)));
     }
 
-    FaultFamily family(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {
+    public FaultFamily family(String subject, List<FaultTemplate> faults, ToDoubleFunction<FaultFamily> weight) {
         return leastTried(subject, FaultFamily.of(faults), FaultFamily::text, weight);
     }
 
@@ -90,7 +90,7 @@ public final class Choices {
     }
 
     /** Returns false so many times as often as true. */
-    boolean either(String subject, double ratio) {
+    public boolean either(String subject, double ratio) {
         return leastTried(subject, List.of(true, false), ratio);
     }
 

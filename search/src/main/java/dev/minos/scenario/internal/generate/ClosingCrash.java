@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /** Ends an episode with a crash of all nodes if a fault needs that, and sometimes otherwise if restarts are cheap. */
-final class ClosingCrash {
+public final class ClosingCrash {
     /** These faults often do harm that only a later recovery shows. */
-    static final Set<FaultKind> LATENT = Set.of(
+    public static final Set<FaultKind> LATENT = Set.of(
             FaultKind.DISK_ERROR,
             FaultKind.DISK_FULL,
             FaultKind.STOP,

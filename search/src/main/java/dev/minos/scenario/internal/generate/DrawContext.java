@@ -51,7 +51,7 @@ public record DrawContext(
      * These faults may strike at any time. Only at a held file operation does a torn write leave sectors atomic. A read
      * error needs a reason to read, and a failed fsync needs replicas or a loss of the page cache.
      */
-    List<FaultTemplate> anytimeFaults() {
+    public List<FaultTemplate> anytimeFaults() {
         return faults(fault -> fault.kind() != FaultKind.TORN_WRITE
                 && !fault.fails(DiskTrouble.Operation.READ)
                 && !(fault.fails(DiskTrouble.Operation.FSYNC) && (size() < 3 || !repertoire.failsOver())));
@@ -61,7 +61,7 @@ public record DrawContext(
         return faults().stream().filter(test).toList();
     }
 
-    List<FaultTemplate> anytimeFaults(Predicate<FaultTemplate> test) {
+    public List<FaultTemplate> anytimeFaults(Predicate<FaultTemplate> test) {
         return anytimeFaults().stream().filter(test).toList();
     }
 
@@ -79,7 +79,7 @@ public record DrawContext(
     }
 
     /** A single node stands in for the others. */
-    List<String> others(String node) {
+    public List<String> others(String node) {
         return Choices.preferring(nodes(), name -> !name.equals(node));
     }
 
@@ -110,14 +110,14 @@ public record DrawContext(
     }
 
     /** A step begins after a pause, once the store has taken writes again for so long. */
-    When afterWrites(long pause, long millis) {
+    public When afterWrites(long pause, long millis) {
         return repertoire.events().contains(Trigger.Event.WRITE)
                 ? When.then(pause).on(Trigger.Event.WRITE, millis, 3_000 + 2 * serving() + 2 * failover())
                 : When.then(pause + serving() + millis);
     }
 
     /** Those of a kill, a power failure and a stop that the search may use on one node, and the store survives on all. */
-    List<FaultTemplate> crashes() {
+    public List<FaultTemplate> crashes() {
         boolean survives = repertoire.promises().survives().contains(Promises.Hazard.CRASH);
         return anytimeFaults(
                 one -> survives && one.shape() == Shape.NODE && one.effect().restarts() && !one.losesData());
@@ -156,7 +156,7 @@ public record DrawContext(
     }
 
     /** Returns whether the store fails over, and a chain of its failovers fits into an episode. */
-    boolean affordsFailovers() {
+    public boolean affordsFailovers() {
         return profile.failsOver() && repertoire.failsOver() && 6 * failover() < Millis.LONGEST_CHAIN;
     }
 
@@ -166,7 +166,7 @@ public record DrawContext(
     }
 
     /** Estimates the time by which faults of these kinds outlast the last step. */
-    long overhang(List<Plan.Step> steps, Predicate<FaultKind> counts) {
+    public long overhang(List<Plan.Step> steps, Predicate<FaultKind> counts) {
         long latest =
                 end(steps, index -> counts.test(FaultKind.of(steps.get(index).fault())));
         return Math.max(0, latest - end(steps, index -> index == steps.size() - 1));
@@ -202,7 +202,7 @@ public record DrawContext(
     }
 
     /** More faults may follow until the final check is paid for, unless they could repair harm that only it shows. */
-    boolean hasRoomAfter(List<Plan.Step> steps) {
+    public boolean hasRoomAfter(List<Plan.Step> steps) {
         return cost(steps) < profile.faultTime()
                 && steps.stream()
                         .map(step -> FaultKind.of(step.fault()))

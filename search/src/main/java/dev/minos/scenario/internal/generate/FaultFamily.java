@@ -26,9 +26,9 @@ public enum FaultFamily {
     RAFT(1, FaultKind.TRANSFER, FaultKind.SNAPSHOT, FaultKind.PURGE),
     MEMBERSHIP(0.4, FaultKind.REMOVE, FaultKind.REPLACE, FaultKind.WIPE),
     FAILPOINT(0.5, FaultKind.BLOCK, FaultKind.DELAY, FaultKind.FAIL, FaultKind.CRASH),
-    /** The store's own, which {@link Operations} draws. */
+    /** The store's own, which {@code Operations} draws. */
     ADMIN(0),
-    /** {@link Upgrades} draws them, if there is a second build. */
+    /** {@code Upgrades} draws them, if there is a second build. */
     UPGRADE(0),
     /** Power failures of crash points also lose changes of a directory that ext4 keeps. Only on request. */
     STRICT_DISK(0),
@@ -51,7 +51,7 @@ public enum FaultFamily {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    double weight() {
+    public double weight() {
         return weight;
     }
 
@@ -59,11 +59,11 @@ public enum FaultFamily {
         return templates;
     }
 
-    static List<FaultFamily> of(List<FaultTemplate> faults) {
+    public static List<FaultFamily> of(List<FaultTemplate> faults) {
         return faults.stream().map(FaultFamily::of).distinct().toList();
     }
 
-    List<FaultTemplate> among(List<FaultTemplate> faults) {
+    public List<FaultTemplate> among(List<FaultTemplate> faults) {
         return faults.stream().filter(fault -> of(fault) == this).toList();
     }
 
@@ -74,7 +74,7 @@ public enum FaultFamily {
     }
 
     /** Empty for a kind that is never drawn. */
-    static Optional<FaultFamily> of(FaultKind kind) {
+    public static Optional<FaultFamily> of(FaultKind kind) {
         return BY_KIND.computeIfAbsent(
                 kind,
                 unused -> Arrays.stream(values())

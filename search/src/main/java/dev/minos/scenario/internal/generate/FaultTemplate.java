@@ -53,7 +53,7 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         /** Done once it is injected. */
         INSTANT;
 
-        static Effect of(FaultKind kind, boolean hitsQuorum) {
+        public static Effect of(FaultKind kind, boolean hitsQuorum) {
             Impact impact = kind.impact();
             Mechanism means = kind.mechanism();
             if (impact == Impact.RESTARTS
@@ -70,16 +70,16 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
             return degrades ? DEGRADES : hitsQuorum ? REMOVES_QUORUM : REMOVES;
         }
 
-        boolean leavesQuorum() {
+        public boolean leavesQuorum() {
             return this != REMOVES_QUORUM && this != CRASHES_QUORUM;
         }
 
-        boolean restarts() {
+        public boolean restarts() {
             return this == CRASHES || this == CRASHES_QUORUM;
         }
     }
 
-    static List<FaultTemplate> of(FaultKind... kinds) {
+    public static List<FaultTemplate> of(FaultKind... kinds) {
         return Stream.of(kinds)
                 .flatMap(kind -> FaultForm.of(kind).stream().map(form -> of(kind, form)))
                 .toList();
@@ -123,24 +123,24 @@ public record FaultTemplate(FaultKind kind, Shape shape, String text, Effect eff
         return kind.verb();
     }
 
-    boolean losesData() {
+    public boolean losesData() {
         return kind == FaultKind.WIPE || FaultFamily.of(this) == FaultFamily.DAMAGE;
     }
 
-    boolean takesAMember() {
+    public boolean takesAMember() {
         return FaultFamily.takesAMember(kind);
     }
 
-    boolean namesTwo() {
+    public boolean namesTwo() {
         return shape == Shape.PAIR || shape == Shape.LINK || shape == Shape.BOTH_WAYS;
     }
 
-    boolean removesOne() {
+    public boolean removesOne() {
         return shape == Shape.NODE && (kind == FaultKind.ISOLATE || kind == FaultKind.KILL || kind == FaultKind.PAUSE);
     }
 
     /** @param failover in milliseconds; delays are fractions of it */
-    Fault at(String node, String other, long failover, Choices choices) {
+    public Fault at(String node, String other, long failover, Choices choices) {
         long delay = choices.between(20, Math.max(100, Math.min(failover, Generator.LONGEST_SCALE_MILLIS) * 0.4));
         UnaryOperator<String> value = name -> switch (name) {
             case "node" -> node;

@@ -22,7 +22,7 @@ public final class Generator {
     public static final Duration USUAL_FAILOVER = Duration.ofMillis(Millis.USUAL_FAILOVER);
 
     /** Only what must outlast a failover grows with it beyond this. Timeouts, delays and rests do not. */
-    static final long LONGEST_SCALE_MILLIS = 5_000;
+    public static final long LONGEST_SCALE_MILLIS = 5_000;
 
     private final Choices choices = new Choices();
     private final Pairs pairs = new Pairs();
@@ -112,15 +112,20 @@ public final class Generator {
         return new Episode(number, draft, episode.parts(), episode.choices());
     }
 
-    /** So many {@link Combinations} in a row under one workload, for a store whose {@link StoreProfile} is not measured. */
-    public Episode episode(long number, ClusterSettings cluster, Duration failover, Duration margin, int rounds) {
+    /** These faults under one workload, for a store whose {@link StoreProfile} is not measured. */
+    public Episode episode(
+            long number,
+            ClusterSettings cluster,
+            Duration failover,
+            Duration margin,
+            Function<DrawContext, Draft> faults) {
         reseed(number);
         DrawContext context =
                 context(cluster, StoreProfile.assumed(failover.toMillis(), failover.toMillis(), margin.toMillis()));
         List<String> names = context.workloads();
         String workload = choices.leastTried(
                 "workload", names, name -> name, name -> name.equals(repertoire.mainWorkload()) ? 4 : 1);
-        return compose(number, context, new Combinations().draw(context, rounds), List.of(workload));
+        return compose(number, context, faults.apply(context), List.of(workload));
     }
 
     private Episode compose(long number, DrawContext context, Draft faults, List<String> workloads) {

@@ -59,7 +59,7 @@ public final class Pairs {
     }
 
     /** 0 once they have met, and the less the more often they have been drawn. */
-    int need(String workload, String family) {
+    public int need(String workload, String family) {
         return Math.max(0, ATTEMPTS - attempts.getOrDefault(List.of(workload, family), 0));
     }
 

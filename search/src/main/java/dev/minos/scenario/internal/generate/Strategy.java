@@ -64,6 +64,11 @@ public interface Strategy {
         return true;
     }
 
+    /** Returns whether its faults only serve a measurement. */
+    default boolean isProbe() {
+        return false;
+    }
+
     default boolean goesFirst() {
         return this instanceof First;
     }

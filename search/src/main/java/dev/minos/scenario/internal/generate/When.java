@@ -30,7 +30,7 @@ public record When(Plan.Start start, long at, @Nullable Trigger trigger) {
     }
 
     /** The step with this start in place of its own. */
-    Plan.Step move(Plan.Step step) {
+    public Plan.Step move(Plan.Step step) {
         return new Plan.Step(Duration.ofMillis(at), step.hold(), step.fault(), start, step.trigger(), step.until());
     }
 

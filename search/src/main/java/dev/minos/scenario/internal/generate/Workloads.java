@@ -28,7 +28,7 @@ public final class Workloads {
 
     private Workloads() {}
 
-    static Scenario registers(int nodes, long failover, Choices choices) {
+    public static Scenario registers(int nodes, long failover, Choices choices) {
         // A compare-and-set expects the value that its client last saw.
         Map<OperationKind, Integer> mix = Map.of(OperationKind.of("write"), 4, READ.inMode("consistent"), 1);
         int perNode = nodes == 1 ? 6 : choices.any(List.of(1, 2, 3));

@@ -1,0 +1,27 @@
+package dev.minos.scenario.internal.strategy;
+
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Registers and transactions get a moment of contention without a fault, together if they can share a cluster. */
+public final class Bursts implements Strategy.First {
+    public final List<String> waiting = new ArrayList<>();
+
+    @Override
+    public boolean isDue(DrawContext context) {
+        return !waiting.isEmpty()
+                && !context.isSingleNode()
+                && context.workloads().containsAll(waiting);
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        List<String> together = waiting.stream().filter(context::canAccompany).toList();
+        List<String> taken = together.isEmpty() ? List.of(waiting.get(0)) : together;
+        waiting.removeAll(taken);
+        return new Draft(TrafficProfile.BURST, List.of(), taken);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.minos.scenario.internal.strategy;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import dev.minos.scenario.internal.generate.When;
+import dev.minos.scenario.internal.result.RunEvents;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** A follower falls behind until it needs a snapshot. Once that has worked, it also crashes while it installs one. */
+public final class Lag implements Strategy {
+    /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
+    private static final int SHORTEST = 300;
+
+    /** A store may keep thousands of entries behind its snapshot, so the lag grows until a node has received one. */
+    private static final int GROWTH = 5;
+
+    private static final int LONGEST = 7_500;
+    private static final int EARLY_CRASHES = 3;
+    private static final long FSYNC_MILLIS = 100;
+
+    /** A lag is too costly to leave the moment to chance, so the crashes strike this many fsyncs in turn. */
+    private static final int FSYNCS = 4;
+
+    private int writes;
+    private int crashes;
+    private boolean isEnough;
+    private boolean isHopeless;
+
+    /** Another job would only repeat the lag whose result decides the next one. */
+    private boolean awaitsResult;
+
+    @Override
+    public double share(DrawContext context) {
+        boolean suits = context.size() >= 3 && context.cluster().snapshotsOften();
+        boolean mayWork = suits
+                && context.repertoire().removal() != null
+                && context.repertoire().promises().tolerates() != 0
+                && (isEnough || (!isHopeless && !awaitsResult));
+        boolean hasUntried = !isEnough || (crashes < EARLY_CRASHES && canCrash(context));
+        double ease = context.profile().ease();
+        // A store that restarts slowly gets few episodes, and the other strategies seldom make it send a snapshot.
+        double first = Math.min(Share.MOST_FIRST_LAG, Share.LAG_UNTRIED / ease);
+        double early = writes == 0 ? first : Share.LAG_UNTRIED * (2 - ease);
+        return !mayWork ? 0 : hasUntried ? early : Share.LAG;
+    }
+
+    private static boolean canCrash(DrawContext context) {
+        return !context.faults(FaultKind.SLOW_FSYNC).isEmpty()
+                && !context.faults(FaultKind.KILL).isEmpty();
+    }
+
+    @Override
+    public ClusterRequirements requirements(DrawContext usual) {
+        return new ClusterRequirements(3, isEnough ? Set.of(Need.DISK) : null, Snapshots.FREQUENT);
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        // The first lag is longer if a second attempt would cost more.
+        double first = SHORTEST / context.profile().ease();
+        writes = writes > 0 ? writes : (int) Math.min(Combinations.FLOOD, first);
+        awaitsResult = true;
+        String node = context.nodes().get(1);
+        Fault away = context.aim(Objects.requireNonNull(context.repertoire().removal()), node);
+        long longest = 2 * context.failover() + Math.min(40_000, 10L * writes);
+        List<Plan.Step> steps =
+                new ArrayList<>(List.of(When.then(0).inject(away, context.scale() / 2, writes, longest)));
+        if (isEnough && canCrash(context)) {
+            // Slow fsyncs stretch the moments in which only some of its files are new.
+            long patience = longest + 2 * context.failover() + 15_000;
+            long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + context.choices().between(10, FSYNC_MILLIS - 10);
+            steps.add(When.with(0)
+                    .inject(Fault.parse("slow-fsync " + node + " " + FSYNC_MILLIS + "ms"), patience + after));
+            When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
+            steps.add(installing.inject(Fault.parse("kill it"), 100));
+        }
+        return new Draft(TrafficProfile.FILLING, steps);
+    }
+
+    @Override
+    public void dropped(Draft own) {
+        awaitsResult = false;
+    }
+
+    @Override
+    public boolean ended(Outcome own) {
+        awaitsResult = false;
+        int lag = Objects.requireNonNull(own.draft().steps().get(0).until()).writes();
+        List<RunEvents.Event> snapshots = own.events().events().stream()
+                .filter(event -> event.kind().equals(Event.SNAPSHOT.text()))
+                .toList();
+        boolean hasReceived = own.events().strikes().stream()
+                .anyMatch(away -> snapshots.stream()
+                        .anyMatch(event -> event.isReceipt() && away.fault().endsWith(" " + event.node())));
+        if (!isEnough) {
+            isEnough = hasReceived;
+            // Without a logged snapshot, nothing shows whether a lag is long enough.
+            isHopeless |= snapshots.isEmpty() || lag > LONGEST * 3 / 4;
+            writes = isEnough ? lag : Math.max(writes, Math.min(LONGEST, GROWTH * lag));
+        }
+        // A lag that was too short has shown how long the next must be, so it does not cost the strategy its share.
+        return hasReceived || (!isEnough && !isHopeless);
+    }
+}

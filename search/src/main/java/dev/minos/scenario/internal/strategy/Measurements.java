@@ -1,0 +1,170 @@
+package dev.minos.scenario.internal.strategy;
+
+import dev.minos.fault.Cluster;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.kind.Services;
+import dev.minos.scenario.Cause;
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.Condition;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.StoreProfile.Measure;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.result.RunVerdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads from the result of an episode what a {@link StoreProfile} learns. Times are in milliseconds. */
+public final class Measurements {
+    /** A new leader may be seen so much later than it serves. */
+    private static final long STATUS_LAG = 1_000;
+
+    private Measurements() {}
+
+    /** Measures a cluster that has just started, before it gets requests. */
+    public static Map<Measure, Long> start(Cluster cluster, Duration took) {
+        try {
+            long ticks = cluster.nodes().stream()
+                    .mapToLong(node -> Math.max(0, cluster.process(node).cpuTicks()))
+                    .sum();
+            return Map.of(Measure.START, took.toMillis(), Measure.START_CPU, 10 * ticks);
+        } catch (RuntimeException withoutProcesses) {
+            // A user's cluster may refuse in any way, and the figure only tunes the search.
+            return Map.of(Measure.START, took.toMillis());
+        }
+    }
+
+    /** Returns whether a process has met an injected error, and has not served normally since. */
+    public static boolean hasMetError(Cluster cluster) {
+        return cluster.nodes().stream()
+                .anyMatch(node -> cluster.disk(node) != null
+                        && cluster.process(node).lives().hasMetError());
+    }
+
+    /** The moments at which a node was seen to become the leader. */
+    public static List<Long> changes(RunEvents events) {
+        return events.events().stream()
+                .filter(event -> event.kind().equals(Trigger.Event.NEW_LEADER.text()))
+                .map(RunEvents.Event::fromNanos)
+                .toList();
+    }
+
+    /** Returns whether another node took over from a leader, and acknowledged a write. A leader that returns is no failover. */
+    public static boolean hasFailedOver(RunResult result) {
+        return result.conditions().reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0;
+    }
+
+    /**
+     * Why an episode of chains tested too little; null if it tested enough. Its faults are too brief for each to demand
+     * service, but a store whose leader never changed, or that served no client after a change, has shown nothing.
+     */
+    public static @Nullable String gap(List<Window> windows, List<Long> changes, boolean reportsLeader) {
+        if (reportsLeader && changes.isEmpty()) {
+            return "The leader never changed.";
+        }
+        boolean hasServed = windows.stream()
+                // Slow links may be the background of the whole episode.
+                .filter(window -> Impact.of(window.fault()) != Impact.DEGRADES_LINKS)
+                .skip(1)
+                .filter(window -> changes.isEmpty() || window.fromNanos() > changes.get(0))
+                .map(window -> window.traffic().get(Workload.WRITE))
+                .anyMatch(writes -> writes != null && writes.oks() > 0);
+        return hasServed ? null : "No write succeeded during the faults that followed the first change of the leader.";
+    }
+
+    /** Every episode shows the time of a restart, and whether its traffic suited the store. */
+    public static Map<Measure, Long> of(RunResult result, RunEvents events, boolean isChain) {
+        Map<Measure, Long> seen = new EnumMap<>(Measure.class);
+        // A restart lasts until the node serves, so only the shortest did not wait for an election too.
+        events.events().stream()
+                .filter(event -> event.kind().equals(Trigger.Event.RESTART.text()))
+                .mapToLong(event -> (event.toNanos() - event.fromNanos()) / 1_000_000)
+                .filter(millis -> millis > 0)
+                .min()
+                .ifPresent(millis -> seen.put(Measure.RESTART, millis));
+        seen.put(Measure.OVERLOADED, RunVerdict.of(result).isUnknownFromOverload() ? 1L : 0L);
+        List<Clause> untested = result.observations().untestedReasons();
+        List<Clause.Kind> gaps = untested.stream().map(Clause::kind).toList();
+        if (!isChain && gaps.contains(Clause.Kind.TOO_FEW_WRITES)) {
+            // The warm-up waits for writes, so the clients' timeout was too short, and not the episode.
+            seen.put(Measure.TOO_FEW_WRITES, 1L);
+        } else if (!isChain) {
+            boolean wasShort = result.cause() == Cause.INCONCLUSIVE
+                    && !gaps.contains(Clause.Kind.FAULT_NOT_VERIFIED)
+                    && !gaps.contains(Clause.Kind.IDLE_DURING_FAULTS);
+            seen.putAll(Map.of(Measure.TOO_FEW_WRITES, 0L, Measure.TOO_LITTLE_TRAFFIC, wasShort ? 1L : 0L));
+        }
+        return seen;
+    }
+
+    /** An election takes the lower quartile of the times from a fault to a change; longer ones include split votes. */
+    public static long election(List<Window> windows, List<Long> changes) {
+        List<Long> times = new ArrayList<>();
+        for (long change : changes) {
+            windows.stream()
+                    .mapToLong(window -> (change - window.fromNanos()) / 1_000_000)
+                    .filter(millis -> millis > 0)
+                    .min()
+                    .ifPresent(times::add);
+        }
+        return times.isEmpty() ? 0 : times.stream().sorted().toList().get(times.size() / 4);
+    }
+
+    /** The first fault may show a failover. The changes are null if the store does not report its leader. */
+    public static Map<Measure, Long> failover(
+            RunResult run, @Nullable List<Long> changes, StoreProfile known, long longest) {
+        // A patient client would measure its own timeout, and a second fault the two together.
+        List<Window> windows = run.windows();
+        if (windows.isEmpty() || run.scenario().workload().timeout().toMillis() > known.failover()) {
+            return Map.of();
+        }
+        Window first = windows.get(0);
+        long end = Math.min(
+                first.toNanos(),
+                windows.size() == 1 ? Long.MAX_VALUE : windows.get(1).fromNanos());
+        // A cut of single links may leave a leader that is neither replaced nor able to serve.
+        boolean removesNode = Impact.of(first.fault()).stopsNodes()
+                || Set.of("isolate", "partition").contains(FaultKind.verbOf(first.fault()));
+        // Two nodes need no majority if a service decides between them.
+        boolean hasQuorum = first.left() != Window.Left.NO_MAJORITY
+                || (hasFailedOver(run) && run.scenario().nodes() == 2);
+        if (!removesNode || !hasQuorum || first.fault().contains(Services.PREFIX)) {
+            return Map.of();
+        }
+        long elected = changes == null
+                ? -1
+                : changes.stream()
+                        .filter(change -> hasFailedOver(run) && first.fromNanos() < change && change <= end)
+                        .map(change -> (change - first.fromNanos()) / 1_000_000)
+                        .findFirst()
+                        .orElse(0L);
+        long stall = first.recovery().stallNanos() / 1_000_000;
+        return failover(stall, (end - first.fromNanos()) / 1_000_000, elected, known, longest);
+    }
+
+    /** @param elected the time until another node led; 0 if none did, and -1 if the store does not report that */
+    static Map<Measure, Long> failover(long stall, long length, long elected, StoreProfile known, long longest) {
+        if (elected > stall + STATUS_LAG) {
+            // The old leader went on acknowledging writes, so no stall has shown the failover.
+            return Map.of(Measure.FAILOVER, Math.min(longest, elected), Measure.LEAST_FAILOVER, elected / 4);
+        } else if (stall < length) {
+            boolean hasMattered = stall >= Millis.LEAST_FAILOVER && elected != 0;
+            return hasMattered ? Map.of(Measure.FAILOVER, Math.min(longest, stall)) : Map.of();
+        } else if (length >= longest * 9 / 10) {
+            return Map.of(Measure.NO_FAILOVER, 1L);
+        }
+        // The estimate must grow if the store takes longer, or no episode would ever outlast a failover.
+        boolean takesLonger = known.failsOver() && length > 2 * known.failover();
+        return takesLonger ? Map.of(Measure.FAILOVER, Math.min(longest, length * 3 / 2)) : Map.of();
+    }
+}

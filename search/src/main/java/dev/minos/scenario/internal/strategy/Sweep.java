@@ -1,0 +1,309 @@
+package dev.minos.scenario.internal.strategy;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
+import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.strategy.SweepRecord.Attempt;
+import dev.minos.scenario.internal.strategy.SweepRecord.Result;
+import dev.minos.scenario.internal.strategy.SweepRecord.Trial;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records a {@link Tour} of the store, and then strikes each of its calls with each fault, one trial an episode, as
+ * SQLite's I/O error tests and ALICE (OSDI 2014) do. It has clusters of its own, so that its calls recur.
+ */
+public final class Sweep implements Strategy {
+
+    private static final int RECORDING_ATTEMPTS = 3;
+
+    /** A search that finds little left to do repeats trials up to this number, which its verdict needs. */
+    private static final int LEAST_TESTED = 3;
+
+    private final CrashPoints.Rules rules;
+    private final Part part;
+    private final Repertoire repertoire;
+    private final List<ClusterSettings> clusters;
+    private final List<Crash> crashes;
+    private final List<SweepFault> faults;
+    private final List<Phase> phases = new ArrayList<>();
+    private final Map<Phase, Map<String, Long>> recorded = new HashMap<>();
+    private final List<Phase> failedRecordings = new ArrayList<>();
+    private final IdentityHashMap<Draft, Phase> recording = new IdentityHashMap<>();
+    private final IdentityHashMap<Draft, Trial> running = new IdentityHashMap<>();
+    private final String setup;
+    private @Nullable SweepRecord record;
+    private int round;
+    private int tested;
+
+    /**
+     * The part of a sweep that one search has.
+     *
+     * @param shard from 1
+     * @param build the store's, as the user names it
+     */
+    public record Part(int shard, int shards, String build) {
+        public static final Part WHOLE = new Part(1, 1, "");
+
+        boolean has(Trial trial) {
+            return Math.floorMod(trial.call().text().hashCode(), shards) == shard - 1;
+        }
+    }
+
+    /**
+     * @param context that of the first of the clusters
+     * @param clusters it uses the first on which the store serves
+     */
+    public Sweep(CrashPoints.Rules rules, Part part, DrawContext context, List<ClusterSettings> clusters) {
+        this.rules = rules;
+        this.part = part;
+        this.repertoire = context.repertoire();
+        this.clusters = new ArrayList<>(clusters);
+        this.crashes = CrashPlan.crashes(context, rules.promises());
+        this.faults = Stream.of(SweepFault.values())
+                .filter(fault -> crashes.contains(fault.atCall) && crashes.contains(fault.atEnd))
+                .filter(fault -> fault != SweepFault.STRICT_POWER || rules.isStrict())
+                .toList();
+        phases.add(new Phase(Phase.Kind.WRITES, ""));
+        List<String> operations =
+                rules.operations().stream().map(AdminFault::operation).toList();
+        for (String operation : operations) {
+            phases.add(new Phase(Phase.Kind.OPERATION, operation));
+            phases.add(new Phase(Phase.Kind.FIRST_OPERATION, operation));
+        }
+        String aging = operations.stream().findFirst().orElse("");
+        phases.add(new Phase(Phase.Kind.RECOVERY, aging));
+        if (repertoire.options().contains("snapshot-every")) {
+            phases.add(new Phase(Phase.Kind.SNAPSHOTS, ""));
+        }
+        if (faults.contains(SweepFault.ERROR_AND_POWER)) {
+            phases.add(new Phase(Phase.Kind.READS, aging));
+        }
+        this.setup = List.of(part.build, clusters.get(0).nodes(), repertoire.mainWorkload(), operations, faults)
+                .toString();
+    }
+
+    /** Continues the latest of these sweeps that had the same setup, unless this search's part of it has ended. */
+    public void resume(Collection<SweepRecord> earlier) {
+        earlier.stream()
+                .filter(one -> one.tour().setup().equals(setup))
+                .max(Comparator.comparingInt(one -> one.tour().round()))
+                .ifPresent(latest -> {
+                    round = latest.tour().round() + 1;
+                    record = latest.trials().filter(part::has).anyMatch(latest::isOpen) ? latest : null;
+                });
+    }
+
+    /** Empty until the tour has been recorded. */
+    public Optional<Tour> tour() {
+        return Optional.ofNullable(record).map(SweepRecord::tour);
+    }
+
+    public String progress() {
+        if (record == null) {
+            return "";
+        }
+        SweepRecord.Counts counts = record.counts();
+        return "calls " + counts.failedCalls() + "/" + counts.calls() + "  trials " + counts.testedTrials() + "/"
+                + counts.trials();
+    }
+
+    public boolean hasEnded() {
+        return record != null && due(record).findAny().isEmpty();
+    }
+
+    private Stream<Trial> due(SweepRecord known) {
+        return known.trials()
+                .filter(part::has)
+                .filter(trial -> known.isOpen(trial) || (tested < LEAST_TESTED && known.isTested(trial)));
+    }
+
+    @Override
+    public double share(DrawContext context) {
+        SweepRecord known = record;
+        boolean isEarly = known == null || due(known).anyMatch(this::goesAhead);
+        double usual = context.elects() ? Share.SWEEP_BESIDE_CHAINS : isEarly ? Share.SWEEP_UNTRIED : Share.SWEEP;
+        boolean canRun = new CrashPoints(rules).share(context) > 0 && !hasEnded();
+        return canRun ? usual * context.profile().crashYield() : 0;
+    }
+
+    @Override
+    public ClusterRequirements requirements(DrawContext usual) {
+        return new ClusterRequirements(usual.size(), Set.of(Need.DISK), Snapshots.ANY);
+    }
+
+    /** Returns the cluster that the next draw needs. */
+    public ClusterSettings cluster() {
+        Phase phase = nextTrial().map(trial -> trial.call().phase()).orElseGet(this::nextRecording);
+        return phase.needsSnapshots() ? clusters.get(0).withFrequentSnapshots(repertoire) : clusters.get(0);
+    }
+
+    private Stream<Phase> unrecorded() {
+        return phases.stream().filter(phase -> !recorded.containsKey(phase));
+    }
+
+    private Phase nextRecording() {
+        return unrecorded()
+                .min(Comparator.comparingLong((Phase phase) -> Collections.frequency(failedRecordings, phase)
+                                + recording.values().stream()
+                                        .filter(other -> other.shown().containsKey(phase))
+                                        .count())
+                        .thenComparingInt(phase -> -phase.shown().size()))
+                .orElse(phases.get(0));
+    }
+
+    private Optional<Trial> nextTrial() {
+        SweepRecord known = record;
+        return known == null
+                ? Optional.empty()
+                : due(known)
+                        .min(Comparator.comparing(known::isTested)
+                                .thenComparing(trial -> running.containsValue(trial))
+                                .thenComparingInt(trial -> known.of(trial).size())
+                                .thenComparingInt(trial -> rank(trial, known)));
+    }
+
+    /** An ordinary search may end long before its sweep, so there the errors of the key calls go ahead of all else. */
+    private boolean goesAhead(Trial trial) {
+        return isKey(trial.call()) && trial.fault().isError() && !rules.isAlone();
+    }
+
+    private static boolean isKey(Tour.Call call) {
+        return call.phase().kind() == Phase.Kind.WRITES
+                || (call.trigger().startsWith("fsync ") && !call.phase().isRecovery());
+    }
+
+    /** Every call gets one fault before any gets a second, and key calls and reads come first. */
+    private int rank(Trial trial, SweepRecord known) {
+        Tour.Call call = trial.call();
+
+        int turn = known.of(call).size()
+                + (int) running.values().stream()
+                        .filter(other -> other.call().equals(call))
+                        .count();
+
+        return goesAhead(trial)
+                ? turn - faults.size()
+                : 2 * turn + (isKey(call) || call.phase().kind() == Phase.Kind.READS ? 0 : 1);
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        Crash restart = crashes.contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
+        Trial trial = nextTrial().orElse(null);
+        Phase phase = trial == null ? nextRecording() : trial.call().phase();
+        List<Plan.Step> steps = trial == null
+                ? phase.recording(restart, crashes.get(0).of(Target.Role.ALL, 0, rules.isStrict()))
+                : phase.trial(
+                        trial,
+                        tour().orElseThrow().length(phase),
+                        restart,
+                        context.choices().between(1, 1_000_000));
+        Draft draft = new Draft(TrafficProfile.TOUR, steps, List.of(repertoire.mainWorkload()));
+        if (trial == null) {
+            recording.put(draft, phase);
+        } else {
+            running.put(draft, trial);
+        }
+        return draft;
+    }
+
+    /** Forgets the recordings so far, since the clients' values have changed. */
+    public void recordAgain() {
+        recorded.clear();
+        recording.clear();
+    }
+
+    /**
+     * Takes the result of a draft, and returns its line for the journal if it was a trial.
+     *
+     * @param conclusion {@link Conclusion#VIOLATED} only if the episode counts for a finding
+     */
+    public Optional<Attempt> judged(Draft draft, CrashRecord run, Conclusion conclusion) {
+        Phase phase = recording.remove(draft);
+        Trial trial = running.remove(draft);
+        if (record == null && phase != null) {
+            // A store that fails at the closing crash has shown its calls all the same.
+            int last = draft.steps().size() - 1;
+            boolean isWhole = run.calls().size() > last + 1
+                    && run.attempts().stream().limit(last).allMatch(FaultWindow::tookEffect);
+            if (isWhole && hasVerdict(conclusion)) {
+                phase.shown()
+                        .forEach((shown, index) ->
+                                recorded.putIfAbsent(shown, run.calls().get(index)));
+            } else {
+                failedRecordings.add(phase);
+            }
+            finishRecording();
+        }
+        if (record == null || trial == null) {
+            return Optional.empty();
+        }
+        Attempt attempt = new Attempt(trial, result(trial, draft, run, conclusion));
+        record.add(attempt);
+        tested += attempt.result() == Result.TESTED ? 1 : 0;
+        return Optional.of(attempt);
+    }
+
+    private static boolean hasVerdict(Conclusion conclusion) {
+        return conclusion == Conclusion.EXPECTED || conclusion == Conclusion.VIOLATED;
+    }
+
+    private static Result result(Trial trial, Draft draft, CrashRecord run, Conclusion conclusion) {
+        FaultWindow strike = run.awaiting(trial.call().trigger()).orElse(null);
+        if (strike == null || !hasVerdict(conclusion)) {
+            return Result.NO_VERDICT;
+        }
+        if (!trial.call().step().text().equals(strike.evidence().get(FileStep.EVIDENCE))) {
+            return Result.DID_NOT_RECUR;
+        }
+        // The end of the search may have cut the plan short. A node that has exited by itself needs no kill.
+        String end = draft.steps().get(draft.steps().size() - 1).fault().line();
+        boolean isWhole = run.attempts().size() == draft.steps().size()
+                && run.attempts().stream()
+                        .filter(fault -> fault.fromNanos() >= strike.fromNanos() && end.equals(fault.intent()))
+                        .allMatch(fault -> fault.tookEffect() || trial.fault() == SweepFault.ERROR_AND_KILL);
+        return isWhole || conclusion == Conclusion.VIOLATED ? Result.TESTED : Result.NO_VERDICT;
+    }
+
+    private void finishRecording() {
+        if (recorded.isEmpty()
+                && failedRecordings.contains(phases.get(0))
+                && failedRecordings.size() > 1
+                && clusters.size() > 1) {
+            clusters.remove(0);
+            failedRecordings.clear();
+            recording.clear();
+        } else if (unrecorded()
+                .allMatch(phase -> Collections.frequency(failedRecordings, phase) >= RECORDING_ATTEMPTS)) {
+            Map<Phase, Map<String, Long>> inOrder = new LinkedHashMap<>();
+            phases.forEach(phase -> inOrder.put(phase, recorded.getOrDefault(phase, Map.of())));
+            record = new SweepRecord(new Tour(
+                    setup, round, Tour.stops(inOrder, faults), unrecorded().toList()));
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.minos.scenario.internal.strategy;
+
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.StoreProfile.Measure;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the shortest election timeout with which the store keeps its leader during a burst. Times are in milliseconds. */
+public final class TimeoutTrial implements Strategy.First {
+    /** A shorter timeout gains little, since a cut takes as long to verify. */
+    private static final long SHORTEST = 75;
+
+    /** A store whose start costs more also pauses for longer, so its first trial is longer by a step for each. */
+    private static final long START_COST_OF_A_STEP = 1_100;
+
+    private final long declared;
+    private final long tick;
+    private long timeout;
+    private long ownElection;
+    private boolean hasFailed;
+    private boolean isProven;
+
+    /** The store's own timeout and the unit in which it counts are 0 if its file does not declare them. */
+    public TimeoutTrial(long declared, long tick) {
+        this.declared = declared;
+        this.tick = tick;
+        this.timeout = inTicks(4 * SHORTEST);
+    }
+
+    private long inTicks(long millis) {
+        return tick == 0 ? millis : (millis + tick - 1) / tick * tick;
+    }
+
+    /** Returns the timeout for the next cluster, or 0 unless it is clearly shorter than the store's own. */
+    public long timeout(StoreProfile profile) {
+        // The first start includes that of the testbed, so a later one may still lower the timeout.
+        long least = inTicks(SHORTEST * Math.max(1, (profile.start() + profile.startCpu()) / START_COST_OF_A_STEP));
+        if (!hasFailed && 2 * least <= timeout) {
+            timeout = least;
+            isProven = false;
+        }
+        ownElection = profile.timeout() == 0 ? Math.max(ownElection, profile.leaderless()) : ownElection;
+        return (declared > 0 ? 3 * timeout <= 2 * declared : 2 * timeout < ownElection) ? timeout : 0;
+    }
+
+    @Override
+    public boolean isDue(DrawContext context) {
+        ClusterSettings cluster = context.cluster();
+        return !isProven && cluster.hasShortenedTimeouts() && cluster.nodes() > 1 && !cluster.isRelaxed();
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        return new Draft(
+                TrafficProfile.BURST, List.of(), List.of(context.repertoire().mainWorkload()));
+    }
+
+    /** Returns the times to expect after a trial. They are unchanged if another job has already decided on it. */
+    public Map<Measure, Long> tried(long used, boolean isBorne) {
+        if (used != timeout || isProven) {
+            return Map.of();
+        }
+        isProven = isBorne;
+        hasFailed |= !isBorne;
+        timeout *= isBorne ? 1 : 2;
+        long election = isBorne ? timeout * 3 / 2 + tick : Math.max(declared, ownElection);
+        long failover = Math.max(Millis.LEAST_FAILOVER, election * 3 / 2);
+        return Map.of(Measure.TIMEOUT, isBorne ? timeout : 0, Measure.ELECTION, election, Measure.FAILOVER, failover);
+    }
+
+    /** A longer election has waited for a slow link or a restart, and a shorter one was due to an earlier fault. */
+    public long plausible(long election) {
+        return isProven && election > 0 ? Math.max(timeout, Math.min(election, timeout * 7 / 4 + tick)) : election;
+    }
+}

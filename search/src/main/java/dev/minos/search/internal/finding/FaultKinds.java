@@ -1,0 +1,41 @@
+package dev.minos.search.internal.finding;
+
+import dev.minos.fault.Plan;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.Pairs;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The kinds of fault by which findings differ. They are the families, except where one family has unrelated faults. */
+final class FaultKinds {
+    private FaultKinds() {}
+
+    static List<String> names() {
+        List<String> others = FaultKind.verbs(kind -> kind != FaultKind.UNSYNC_DROP);
+        return of(Stream.concat(others.stream(), Stream.of("unsync-drop all strict")));
+    }
+
+    /** Returns the sorted kinds of these fault lines. */
+    static List<String> of(Stream<String> faults) {
+        return faults.flatMap(FaultKinds::ofLine).distinct().sorted().toList();
+    }
+
+    private static Stream<String> ofLine(String fault) {
+        String kind = Pairs.families(Stream.of(fault), false).stream()
+                .filter(family -> !family.equals(FaultFamily.DISK.text()) && !family.equals(FaultFamily.ADMIN.text()))
+                .findFirst()
+                .orElse(FaultKind.nameOf(fault));
+        return CrashRecord.isStrict(fault) ? Stream.of(kind, FaultFamily.STRICT_DISK.text()) : Stream.of(kind);
+    }
+
+    /** A plan that this release cannot read has none. */
+    static List<String> ofPlan(List<String> plan) {
+        try {
+            return of(plan.stream().map(line -> Plan.Step.parse(line).fault().line()));
+        } catch (IllegalArgumentException noStep) {
+            return List.of();
+        }
+    }
+}

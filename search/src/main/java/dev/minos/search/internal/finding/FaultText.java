@@ -1,0 +1,88 @@
+package dev.minos.search.internal.finding;
+
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger;
+import dev.minos.report.internal.html.Formats;
+import java.time.Duration;
+
+/** Faults in words, for readers who do not know the syntax of plans. */
+public final class FaultText {
+    /** Each row has the syntax of a fault and its words. */
+    private static final String[][] WORDS = {
+        {"unsync-drop (\\S+) strict", "cut the power of $1 on a strict disk"},
+        {"unsync-drop (\\S+)", "cut the power of $1"},
+        {"torn-write (\\S+)", "cut the power of $1 in the middle of a write"},
+        {"disk-error (\\S+) once", "fail one disk operation of $1"},
+        {"disk-error (\\S+) (read|write|fsync) (\\S+%)", "fail $3 of the disk $2s of $1"},
+        {"disk-full (\\S+)", "fill the disk of $1"},
+        {"slow-fsync (\\S+)", "delay each fsync of $1 by"},
+        {"strobe (\\S+) (\\S+) (\\S+)", "let $1 run for $2 and pause for $3 in turn"},
+        {"flaky (\\S+) (\\S+) (\\S+)", "connect $1 for $2 and cut it off for $3 in turn"},
+        {"slow (\\S+)", "delay the traffic of $1 by"},
+        {"ramp (\\S+)", "raise the network delay of $1 to"},
+        {"(lose|duplicate|reorder) (\\S+) (\\S+%)", "$1 $3 of the packets of $2"},
+        {"reset (\\S+)", "reset the connections of $1"},
+        {"clock (\\S+)", "change the clock of $1 by"},
+        {"transfer (\\S+)", "transfer the leadership to $1"},
+        {"flip-bit (\\S+)", "flip a bit in a file of $1"},
+        {"tear (\\S+)", "zero the end of a file of $1"},
+        {"lose-file (\\S+)", "delete a file of $1"},
+    };
+
+    private FaultText() {}
+
+    /** Rewrites the fault at the start of a line, or after its time. Faults such as {@code kill n1} are plain already. */
+    static String words(String line) {
+        for (String[] row : WORDS) {
+            String text = line.replaceFirst("(?<=^|\\d s: )" + row[0], row[1]);
+            if (!text.equals(line)) {
+                return text.replaceFirst(" of all(?= |$)", " of all nodes")
+                        .replaceFirst(" of it(?= |$)", " of that node");
+            }
+        }
+        return line;
+    }
+
+    /** Two faults have the name of a family of {@code --faults} that means something else. */
+    public static String name(String verb) {
+        return switch (verb) {
+            case "partition" -> "partition into groups";
+            case "delay" -> "delay at a failpoint";
+            default -> verb;
+        };
+    }
+
+    /** A line that is no step in this release stays as it is. */
+    static String step(String line) {
+        Plan.Step step;
+        try {
+            step = Plan.Step.parse(line);
+        } catch (IllegalArgumentException noStep) {
+            return line;
+        }
+        String later = step.at().isZero() ? "" : time(step.at()) + " later, ";
+        String start = switch (step.start()) {
+            case AT -> step.at().isZero() ? "" : time(step.at()) + " into the fault phase, ";
+            case THEN -> "once that is healed, " + later;
+            case WITH -> "meanwhile, " + later;
+            case INSTEAD -> "in its place, " + later;
+        };
+        Trigger on = step.trigger();
+        if (on != null && on.writes() > 0 && on.delay().isZero()) {
+            start += "after up to " + Formats.count(on.writes(), "write") + ", ";
+        } else if (on != null) {
+            String event = (on.event().text() + " " + on.argument()).strip();
+            start += (on.delay().isZero() ? "at" : time(on.delay()) + " after") + " the event '" + event + "', ";
+        }
+        Plan.Until until = step.until();
+        String writes =
+                until == null ? "" : ", and until the store has acknowledged " + Formats.count(until.writes(), "write");
+        String fault = step.fault().line();
+        boolean isInstant = step.hold().toMillis() <= 1 || fault.endsWith(" once");
+        return start + words(fault) + (isInstant ? "" : " for " + time(step.hold())) + writes;
+    }
+
+    private static String time(Duration time) {
+        return Formats.duration(time.toNanos());
+    }
+}

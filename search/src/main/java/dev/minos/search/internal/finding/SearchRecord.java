@@ -1,0 +1,451 @@
+package dev.minos.search.internal.finding;
+
+import static dev.minos.report.internal.html.Formats.count;
+
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.strategy.SweepRecord;
+import dev.minos.scenario.internal.strategy.Tour;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What entries of journals add up to. Its size depends on the kinds of faults, events, steps and findings and on the
+ * shards, and not on the number of episodes. Belongs to one thread.
+ */
+public final class SearchRecord {
+    /** So many episodes that could not be run end a search. */
+    public static final int MAX_FAILURES_IN_A_ROW = 3;
+
+    private static final int MAX_REASONS = 30;
+    private static final int REASON_LENGTH = 240;
+
+    private final List<Entry.Start> starts = new ArrayList<>();
+    public final List<Entry.Scope> scopes = new ArrayList<>();
+    private final Map<String, Located> findings = new LinkedHashMap<>();
+    private final Map<String, Long> occurrences = new HashMap<>();
+    private final Map<String, Long> conclusions = new HashMap<>();
+    private final Map<String, Long> workloads = new TreeMap<>();
+    private final Map<String, Long> situations = new TreeMap<>();
+    private final Map<String, Long> events = new TreeMap<>();
+    private final Map<String, Long> choices = new HashMap<>();
+    private final Map<String, Long> reasons = new HashMap<>();
+    private final Map<String, String> examples = new HashMap<>();
+    private final Map<String, Map<String, Long>> steps = new TreeMap<>();
+    private final Map<String, Long> known = new HashMap<>();
+    private final Map<String, KnownCounts> covered = new HashMap<>();
+    private final Set<String> cleared = new HashSet<>();
+    final Set<String> listedFaults = new LinkedHashSet<>();
+
+    private final Coverage coverage = new Coverage(scopes);
+    private final SearchVerdict verdict = new SearchVerdict(this);
+
+    private Shards shards = new Shards(List.of(), false);
+    private Entry.@Nullable End end;
+    private final Map<String, SweepRecord> sweeps = new HashMap<>();
+    private @Nullable SweepRecord sweep;
+    private boolean hasScope;
+    private long episodes;
+    private long operations;
+    private long millis;
+    private long failover;
+    private long leaderChanges;
+    private long judgedFaults;
+    private long elapsedMillis;
+
+    /** A finding, and the directory of the search that has its files. */
+    public record Located(Entry.Finding finding, Path directory) {
+        Path run() {
+            return directory.resolve(finding.run());
+        }
+
+        public Path scenario() {
+            return directory.resolve(finding.reproduction().scenario());
+        }
+    }
+
+    /**
+     * An earlier or known finding that the latest invocations did not see.
+     *
+     * @param retried whether its scenario ran and passed
+     */
+    public record Unseen(String id, String description, boolean retried) {
+        public String text() {
+            return (retried ? "Not seen again, and its scenario passed: " : "Not retried: ") + description + " (" + id
+                    + ").";
+        }
+    }
+
+    /** The totals of all journals, with the outcome of the latest. One that several directories have counts once. */
+    public static SearchRecord read(List<Path> directories) throws IOException {
+        SearchRecord all = new SearchRecord();
+        Set<String> seen = new HashSet<>();
+        List<Shards.Invocation> invocations = new ArrayList<>();
+        for (Path directory : directories.stream().distinct().toList()) {
+            for (Journal journal : Journal.in(directory)) {
+                SearchRecord own = new SearchRecord();
+                List<SearchRecord> sums = seen.add(journal.name()) ? List.of(all, own) : List.of(own);
+                journal.read(entry -> sums.forEach(sum -> sum.add(entry, directory)));
+                invocations.add(new Shards.Invocation(directory, journal.name(), own));
+            }
+        }
+        all.shards = Shards.of(invocations);
+        all.end = all.shards.outcome(all);
+        return all;
+    }
+
+    /** The same as the result of a whole search, for which one shard of several is not enough. */
+    public static SearchRecord merge(List<Path> directories) throws IOException {
+        SearchRecord all = read(directories);
+        all.shards = new Shards(all.shards.latest(), true);
+        all.end = all.shards.outcome(all);
+        return all;
+    }
+
+    public void add(Entry entry, Path directory) {
+        if (entry.start() != null) {
+            starts.add(entry.start());
+            hasScope = false;
+            sweep = null;
+        }
+        if (entry.scope() != null) {
+            if (hasScope) {
+                scopes.remove(scopes.size() - 1);
+            }
+            scopes.add(entry.scope());
+            listedFaults.addAll(entry.scope().faults());
+            hasScope = true;
+        }
+        if (entry.episode() != null) {
+            add(entry.episode());
+        }
+        Tour tour = entry.tour();
+        if (tour != null) {
+            sweep = sweeps.computeIfAbsent(tour.setup() + tour.round(), unused -> new SweepRecord(tour));
+            sweep.add(tour);
+        }
+        if (entry.attempt() != null && sweep != null) {
+            sweep.add(entry.attempt());
+        }
+        if (entry.end() != null) {
+            end = entry.end();
+        }
+        if (entry.finding() != null) {
+            findings.put(entry.finding().key() + entry.finding().run(), new Located(entry.finding(), directory));
+        }
+    }
+
+    private void add(Entry.Episode episode) {
+        episodes++;
+        coverage.add(episode);
+        operations += episode.operations();
+        millis += episode.millis();
+        failover = episode.failover();
+        elapsedMillis = episode.time() == null ? elapsedMillis : episode.time().afterMillis();
+        conclusions.merge(episode.conclusion(), 1L, Long::sum);
+        verdict.add(episode);
+        episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
+        episode.steps().forEach(this::strikesAt);
+        Entry.Results results = episode.results();
+        if (results != null) {
+            cleared.addAll(results.cleared());
+            results.known().forEach(name -> known.merge(name, 1L, Long::sum));
+            results.covered().stream()
+                    .collect(Collectors.groupingBy(Entry.Covered::entry))
+                    .forEach((name, failures) -> covered.computeIfAbsent(name, unused -> new KnownCounts())
+                            .add(failures));
+        }
+        if (results != null && !results.findings().isEmpty()) {
+            results.findings().forEach(finding -> occurrences.merge(finding, 1L, Long::sum));
+        } else if (!episode.finding().isEmpty()) {
+            occurrences.merge(results == null ? episode.finding() : results.countsFor(), 1L, Long::sum);
+        } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
+            // It proves nothing, so what it reached does not count as tried.
+            reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
+            return;
+        }
+        leaderChanges += episode.leaderChanges();
+        judgedFaults += episode.time() == null ? 0 : episode.time().faults();
+        episode.tested().forEach(workload -> workloads.merge(workload, 1L, Long::sum));
+        episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
+        episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
+        episode.struck().stream()
+                .distinct()
+                .map(strike -> strike.split(" at ", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> strikesAt(parts[1]).merge(parts[0], 1L, Long::sum));
+    }
+
+    private Map<String, Long> strikesAt(String step) {
+        return steps.computeIfAbsent(step, unused -> new HashMap<>());
+    }
+
+    /** Reasons are of one kind if their first clauses differ only in numbers. */
+    private String firstOfItsKind(String reason) {
+        String kind = reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
+        if (examples.size() < MAX_REASONS) {
+            examples.putIfAbsent(
+                    kind, reason.length() > REASON_LENGTH ? reason.substring(0, REASON_LENGTH) + "…" : reason);
+        }
+        return examples.getOrDefault(kind, "Other reasons.");
+    }
+
+    public Conclusion conclusion() {
+        return outcome().outcome();
+    }
+
+    public String sentence() {
+        return outcome().sentence();
+    }
+
+    /** Earlier releases stored none, so only the episodes can tell how their journals ended. */
+    Entry.End outcome() {
+        if (end != null) {
+            return end;
+        }
+        return episodes > 0 && starts.stream().allMatch(start -> start.continues() == null)
+                ? verdict.judged()
+                : verdict.cutShort(Conclusion.UNKNOWN, "The search is unfinished: it was killed, or is still running.");
+    }
+
+    SearchVerdict verdict() {
+        return verdict;
+    }
+
+    /** An episode of an earlier release may have failed without a line for its finding. */
+    boolean hasNewFailure() {
+        return findings.isEmpty() ? !occurrences.isEmpty() : !newFindings().isEmpty();
+    }
+
+    /** Returns in how many episodes the latest invocations saw each known finding, by its name. */
+    public Map<String, Long> known() {
+        Map<String, Long> all = new TreeMap<>();
+        latest().forEach(own -> own.known.forEach((name, times) -> all.merge(name, times, Long::sum)));
+        return all;
+    }
+
+    /** Returns what each known finding covered in the latest invocations, by its name. */
+    public Map<String, KnownCounts> covered() {
+        Map<String, KnownCounts> all = new TreeMap<>();
+        latest().forEach(own -> own.covered.forEach((name, counts) ->
+                all.computeIfAbsent(name, unused -> new KnownCounts()).add(counts)));
+        return all;
+    }
+
+    public List<String> knownLines() {
+        List<String> lines = new ArrayList<>();
+        known().forEach((name, times) -> {
+            lines.add("Known, in " + count(times, "episode") + ": " + reason(name) + " (" + name + ").");
+            Stream.ofNullable(covered().get(name)).forEach(counts -> lines.addAll(counts.lines()));
+        });
+        return lines;
+    }
+
+    String reason(String name) {
+        return starts.stream()
+                .flatMap(start -> Stream.ofNullable(start.known().get(name)))
+                .reduce("", (earlier, later) -> later);
+    }
+
+    public List<Unseen> unseen() {
+        Map<String, String> all = new TreeMap<>();
+        latest().flatMap(own -> own.starts.stream()).forEach(start -> all.putAll(start.known()));
+        groups().forEach(group -> all.put(group.finding().id(), group.finding().description()));
+        groups().stream()
+                .filter(group -> !group.isOutdated())
+                .forEach(group -> all.remove(group.finding().id()));
+        all.keySet().removeAll(known().keySet());
+        return all.entrySet().stream()
+                .map(one -> new Unseen(
+                        one.getKey(), one.getValue(), latest().anyMatch(own -> own.cleared.contains(one.getKey()))))
+                .toList();
+    }
+
+    private Stream<SearchRecord> latest() {
+        return shards.latest().isEmpty()
+                ? Stream.of(this)
+                : shards.latest().stream().map(Shards.Invocation::own);
+    }
+
+    /** The lines that follow the {@link #sentence} of what was {@link #read}. */
+    public List<String> remarks() {
+        List<String> lines = new ArrayList<>(shards.lines());
+        lines.addAll(knownLines());
+        sweep().map(SweepRecord::lines).ifPresent(lines::addAll);
+        unseen().forEach(one -> lines.add(one.text()));
+        if (conclusion() != Conclusion.VIOLATED) {
+            lines.addAll(coverage.gaps());
+            lines.addAll(neverRan());
+        }
+        return lines;
+    }
+
+    /** A line with the faults that were ever listed and are still untested; none if there is no such fault. */
+    public List<String> neverRan() {
+        String names = listedFaults.stream()
+                .filter(fault -> situations.keySet().stream().noneMatch(one -> (one + " ").startsWith(fault + " ")))
+                .map(FaultText::name)
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
+    }
+
+    public Coverage coverage() {
+        return coverage;
+    }
+
+    /** The sweep in which the latest search took part. */
+    public Optional<SweepRecord> sweep() {
+        return Optional.ofNullable(sweep);
+    }
+
+    public Collection<SweepRecord> sweeps() {
+        return sweeps.values();
+    }
+
+    /** A line on how far the crash points got; none if no step was learned. */
+    public List<String> crashPoints() {
+        return steps.isEmpty()
+                ? List.of()
+                : List.of("Faults struck at " + struck() + " of the " + count(steps.size(), "step")
+                        + " by which the store changed its files.");
+    }
+
+    /** The sentence on the rate of the faults of one invocation. */
+    public String faultRate() {
+        double rate = judgedFaults * 60_000.0 / Math.max(1, elapsedMillis);
+        return String.format(
+                Locale.ROOT,
+                "%s took effect in episodes with a verdict, %.1f a minute.",
+                count(judgedFaults, "fault"),
+                rate);
+    }
+
+    /** At how many steps a fault struck in an episode with a verdict. */
+    public long struck() {
+        return steps.values().stream().filter(faults -> !faults.isEmpty()).count();
+    }
+
+    /** Episodes with a verdict, by each learned step and then by the fault that struck there. */
+    public Map<String, Map<String, Long>> steps() {
+        return steps;
+    }
+
+    Shards shards() {
+        return shards;
+    }
+
+    public List<Entry.Start> starts() {
+        return starts;
+    }
+
+    /** The union of one part of the scopes. */
+    public List<String> inScope(Function<Entry.Scope, List<String>> part) {
+        return scopes.stream().map(part).flatMap(List::stream).distinct().toList();
+    }
+
+    /** Returns the new findings, then the known ones, then those of continued invocations. */
+    public List<FindingGroup> groups() {
+        return FindingGroup.of(
+                List.copyOf(findings.values()),
+                one -> latest().noneMatch(own -> own.findings.containsKey(one.finding.key() + one.finding.run())));
+    }
+
+    /** Returns the episode that speaks for each of the {@link #groups}. */
+    public List<Located> findings() {
+        return groups().stream().map(group -> group.episodes().get(0)).toList();
+    }
+
+    public List<Entry.Finding> newFindings() {
+        return groups().stream()
+                .filter(FindingGroup::isNew)
+                .map(FindingGroup::finding)
+                .toList();
+    }
+
+    /** Returns how many episodes had this finding. Earlier releases counted them by its key, or by its run. */
+    public long occurrences(FindingGroup group) {
+        return group.episodes().stream()
+                .flatMap(one -> Stream.of(one.finding.key() + one.finding.run(), one.finding.key(), one.finding.run()))
+                .distinct()
+                .mapToLong(name -> occurrences.getOrDefault(name, 0L))
+                .sum();
+    }
+
+    public long episodes() {
+        return episodes;
+    }
+
+    public long passed() {
+        return conclusions.getOrDefault(Conclusion.EXPECTED.text(), 0L);
+    }
+
+    public long violated() {
+        return conclusions.getOrDefault(Conclusion.VIOLATED.text(), 0L);
+    }
+
+    long testbedFailures() {
+        return conclusions.getOrDefault(Conclusion.FAILED.text(), 0L);
+    }
+
+    public long operations() {
+        return operations;
+    }
+
+    /** In episodes with a verdict. */
+    public long leaderChanges() {
+        return leaderChanges;
+    }
+
+    /** The time in episodes. */
+    public long millis() {
+        return millis;
+    }
+
+    /** The latest estimate in milliseconds; 0 before the first episode. */
+    public long failover() {
+        return failover;
+    }
+
+    /** Episodes with a verdict, by workload. */
+    public Map<String, Long> workloads() {
+        return workloads;
+    }
+
+    /** Episodes with a verdict, by each of their {@link Entry.Episode#situations}. */
+    public Map<String, Long> situations() {
+        return situations;
+    }
+
+    /** Episodes with a verdict, by each kind of event in them. */
+    public Map<String, Long> events() {
+        return events;
+    }
+
+    public Map<String, Long> choices() {
+        return choices;
+    }
+
+    /** Why episodes had no verdict, each kind in the words of its first episode; the most frequent first. */
+    public List<Map.Entry<String, Long>> reasons() {
+        return reasons.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.minos.scenario.internal.strategy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.minos.scenario.Recovery;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.StoreProfile.Measure;
+import dev.minos.search.internal.finding.Entry;
+import dev.minos.search.internal.finding.Journal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class MeasurementsTest {
+    private static final StoreProfile NEW = StoreProfile.UNKNOWN;
+    private static final StoreProfile QUICK = NEW.after(Map.of(Measure.START, 1_000L));
+    private static final StoreProfile SLOW = NEW.after(Map.of(Measure.START, 5_000L));
+
+    private static Window fault(long from, long writes) {
+        return new Window(
+                1,
+                "isolate n1",
+                from,
+                from + 10,
+                Map.of(Workload.WRITE, new Window.Counts(5, writes, 5 - writes, 0)),
+                Window.Left.A_MAJORITY,
+                new Recovery(0, Map.of()),
+                Set.of());
+    }
+
+    @Test
+    void aDenseEpisodeMustChangeTheLeaderAndServeDuringALaterFault() {
+        List<Window> serving = List.of(fault(0, 5), fault(20, 5));
+        assertNull(Measurements.gap(serving, List.of(15L), true));
+        assertNull(Measurements.gap(serving, List.of(), false));
+
+        assertEquals("The leader never changed.", Measurements.gap(serving, List.of(), true));
+        assertNotNull(Measurements.gap(serving, List.of(25L), true));
+        assertNotNull(Measurements.gap(List.of(fault(0, 5), fault(20, 0)), List.of(15L), true));
+    }
+
+    @Test
+    void anElectionThatEndsJustAfterALaterFaultIsNotTakenToBeQuickerThanTheTimeout() {
+        TimeoutTrial trial = new TimeoutTrial(1_000, 0);
+        assertEquals(300, SLOW.after(trial.tried(trial.timeout(SLOW), true)).timeout());
+        assertEquals(
+                300,
+                trial.plausible(
+                        Measurements.election(List.of(fault(0, 5), fault(400_000_000, 5)), List.of(450_000_000L))));
+    }
+
+    @Test
+    void aStoreThatCountsInTicksGetsWholeTicksAndAnotherOneForItsElection() {
+        TimeoutTrial trial = new TimeoutTrial(1_500, 250);
+        assertEquals(500, trial.timeout(SLOW));
+        assertEquals(250, trial.timeout(QUICK));
+        assertEquals(625, QUICK.after(trial.tried(250, true)).election());
+        assertEquals(250, trial.timeout(QUICK));
+    }
+
+    @Test
+    void chainsThatWereTooFastSlowTheNextOnesDownForAWhile() {
+        StoreProfile profile = NEW.after(Map.of(Measure.ELECTION, 450L));
+        for (long expected : new long[] {450, 1350, 2000, 2000}) {
+            profile = profile.after(Map.of(Measure.CHAIN_TOO_FAST, 1L));
+            assertEquals(expected, profile.slack());
+            assertEquals(450, profile.election());
+        }
+        assertEquals(0, without(Measure.CHAIN_TOO_FAST, profile, 30).slack());
+    }
+
+    private static StoreProfile without(Measure condition, StoreProfile profile, int episodes) {
+        return episodes == 0 ? profile : without(condition, profile.after(Map.of(condition, 0L)), episodes - 1);
+    }
+
+    @Test
+    void aSlowFirstStartDoesNotDecideTheTimeoutForGood() {
+        TimeoutTrial trial = new TimeoutTrial(1_000, 0);
+        assertEquals(
+                List.of(300L, 75L, 75L),
+                Stream.of(SLOW, QUICK, SLOW).map(trial::timeout).toList());
+    }
+
+    @Test
+    void aStoreIsHurriedOnlyWhileThatIsClearlyFasterThanItsOwnTimeout() {
+        assertEquals(0, new TimeoutTrial(100, 0).timeout(QUICK));
+        TimeoutTrial trial = new TimeoutTrial(1_000, 0);
+        for (long expected : new long[] {75, 150, 300, 600, 0}) {
+            assertEquals(expected, trial.timeout(QUICK));
+            assertEquals(0, QUICK.after(trial.tried(expected, false)).timeout());
+            assertEquals(Map.of(), trial.tried(expected, true), "another job's trial comes too late");
+        }
+    }
+
+    @Test
+    void oneLongStallDoesNotLengthenTheEpisodesButTwoDo() {
+        StoreProfile profile = StoreProfile.assumed(3_000, 0, 0).after(Map.of(Measure.FAILOVER, 16_000L));
+        assertEquals(3_000, profile.failover());
+        assertEquals(9_000, profile.after(Map.of(Measure.FAILOVER, 9_000L)).failover());
+    }
+
+    @Test
+    void aStallWithoutANewLeaderIsNoFailover() {
+        assertFalse(
+                NEW.after(Measurements.failover(464, 1_200, 0, NEW, 120_000)).knowsFailover());
+        assertEquals(
+                464,
+                NEW.after(Measurements.failover(464, 1_200, 600, NEW, 120_000)).failover());
+    }
+
+    @Test
+    void aFailoverLastsUntilTheNewLeaderIfTheOldOneWentOnServing() {
+        StoreProfile known = StoreProfile.assumed(464, 0, 0);
+        assertEquals(
+                31_000,
+                known.after(Measurements.failover(12_000, 31_100, 31_000, known, 120_000))
+                        .failover());
+    }
+
+    @Test
+    void timeoutsGrowWhileNoWriteSucceedsAndShrinkAfterwards() {
+        StoreProfile profile = NEW;
+        for (int seconds : new int[] {1, 2, 4, 4}) {
+            profile = profile.after(Map.of(Measure.TOO_FEW_WRITES, 1L));
+            assertEquals(1_000L * seconds, profile.clientTimeout());
+        }
+        assertEquals(4_000, profile.failover());
+        assertEquals(0, without(Measure.TOO_FEW_WRITES, profile, 100).clientTimeout());
+    }
+
+    @Test
+    void theRateFallsAfterAnOverloadAndRecovers() {
+        StoreProfile usual = NEW.after(Map.of(Measure.START_CPU, 3_000L));
+        StoreProfile overloaded = usual.after(Map.of(Measure.OVERLOADED, 1L));
+        assertEquals(usual.rate() / 2, overloaded.rate());
+        assertEquals(usual.rate(), without(Measure.OVERLOADED, overloaded, 50).rate(), 1);
+    }
+
+    @Test
+    void theJournalKeepsTheProfileAndOpensWithoutOne(@TempDir Path directory) throws IOException {
+        StoreProfile profile = SLOW.after(Map.of(Measure.FAILOVER, 700L, Measure.OVERLOADED, 1L));
+        List<String> none = List.of();
+        Journal journal = Journal.create(directory, "a");
+        journal.append(Entry.of(new Entry.Episode(
+                1, "", 3, none, none, "", "", 0, 0, 700, none, none, "", 0, true, true, none, none, none, null, profile,
+                null)));
+        String line = Files.readString(journal.file());
+        Files.writeString(journal.file(), line + line.replaceFirst(",\"profile\":\\{.*?}", ""));
+
+        List<Optional<StoreProfile>> read = new ArrayList<>();
+        journal.read(entry -> read.add(Optional.ofNullable(entry.episode()).map(Entry.Episode::profile)));
+        assertEquals(List.of(Optional.of(profile), Optional.empty()), read);
+    }
+}

@@ -1,0 +1,188 @@
+package dev.minos.scenario.internal.strategy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.Need;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
+import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.support.FileStep;
+import dev.minos.fault.internal.support.NthFile;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.system.internal.spi.Promises;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+final class SweepTest {
+
+    private static final ClusterSettings ONE = new ClusterSettings(1, Map.of(), Set.of(Need.DISK));
+    private static final ClusterSettings THREE = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
+    private static final String LOG = "fsync log following write log in file 1";
+    private static final String TABLE = "fsync N following write N in file ";
+    private static final String READ = "read log following start in file 1 since restart";
+
+    private final Generator generator = CrashPointsTest.generator(Promises.DEFAULT);
+    private final List<SweepRecord.Attempt> attempts = new ArrayList<>();
+    private final List<String> plans = new ArrayList<>();
+    private UnaryOperator<String> struckStep =
+            call -> NthFile.parse(call).orElseThrow().step();
+    private Conclusion ofTrials = Conclusion.EXPECTED;
+    private int omittedSteps;
+
+    private Sweep sweep(Sweep.Part part) {
+        CrashPoints.Rules rules =
+                new CrashPoints.Rules(Promises.DEFAULT, List.of(new AdminFault("flush", Target.Role.ONE)), false, true);
+        return new Sweep(rules, part, generator.context(ONE, StoreProfile.UNKNOWN), List.of(ONE, THREE));
+    }
+
+    /** Runs up to so many trials on a store with a log, whose flush syncs two tables. */
+    private SweepRecord run(Sweep sweep, int trials) {
+        for (int last = attempts.size() + trials; !sweep.hasEnded() && attempts.size() < last; ) {
+            Generator.Episode drawn = generator.draw(plans.size(), sweep.cluster(), StoreProfile.UNKNOWN, sweep::draw);
+            assertEquals(drawn.scenario(), ScenarioFile.parse("episode.yaml", ScenarioYaml.text(drawn.scenario())));
+            plans.add(String.join("; ", drawn.scenario().plan().lines()));
+            boolean isTrial = sweep.tour().isPresent();
+            List<Plan.Step> steps = drawn.draft().steps();
+            sweep.judged(
+                            drawn.draft(),
+                            recordOf(steps.subList(0, steps.size() - (isTrial ? omittedSteps : 0))),
+                            isTrial ? ofTrials : Conclusion.EXPECTED)
+                    .ifPresent(attempts::add);
+        }
+        SweepRecord record = new SweepRecord(sweep.tour().orElseThrow());
+        attempts.forEach(record::add);
+        return record;
+    }
+
+    private CrashRecord recordOf(List<Plan.Step> steps) {
+        List<FaultWindow> faults = new ArrayList<>();
+        List<Map<String, Long>> calls = new ArrayList<>(List.of(Map.of(LOG, 1L)));
+        for (Plan.Step step : steps) {
+            Trigger on = step.trigger();
+            String line = step.fault().line();
+            Map<String, String> evidence = on != null && on.event() == Trigger.Event.FILE
+                    ? Map.of(FileStep.EVIDENCE, struckStep.apply(on.argument()))
+                    : Map.of();
+            int id = faults.size();
+            faults.add(new FaultWindow(
+                    id,
+                    line,
+                    line,
+                    "healed",
+                    id,
+                    id,
+                    List.of(),
+                    List.of("n1"),
+                    evidence,
+                    null,
+                    on == null ? null : on.text()));
+            calls.add(
+                    step.fault() instanceof AdminFault
+                            ? Map.of(LOG, 1L, TABLE + 1, 5L, TABLE + 2, 9L)
+                            : Map.of(LOG, 1L, READ, 50L));
+        }
+        return new CrashRecord(List.of(), faults, faults, calls);
+    }
+
+    @Test
+    void everyCallIsFailedBeforeAnyGetsASecondFaultAndThenTheSweepEnds() {
+        Sweep sweep = sweep(Sweep.Part.WHOLE);
+        assertEquals(new SweepRecord.Counts(4, 4, 16, 4, 12), run(sweep, 4).counts());
+        assertEquals(
+                List.of(
+                        "The sweep has ended: 4 of 4 calls were failed in turn, and 16 of 16 trials of an error or a crash were judged."),
+                run(sweep, 99).lines());
+        assertEquals(16, attempts.size());
+        assertEquals(0, sweep.share(generator.context(ONE, StoreProfile.UNKNOWN)));
+    }
+
+    @Test
+    void aFailedFsyncIsFollowedByAKillOrAPowerFailureButNeverByBoth() {
+        run(sweep(Sweep.Part.WHOLE), 99);
+        assertEquals(
+                List.of("admin flush n1, unsync-drop all", "unsync-drop all", "kill all"),
+                plans.stream()
+                        .filter(plan -> plan.contains(TABLE + 2) && plan.contains("once"))
+                        .map(plan -> plan.replaceFirst(".*once;[^:]*: ", "").replaceAll(";[^:]*:", ","))
+                        .toList());
+    }
+
+    @Test
+    void anErrorThatStruckElsewhereDoesNotCount() {
+        UnaryOperator<String> right = struckStep;
+        struckStep = call -> right.apply(call.equals(TABLE + 2) ? LOG : call);
+        SweepRecord record = run(sweep(Sweep.Part.WHOLE), 99);
+        assertEquals(new SweepRecord.Counts(4, 3, 16, 11, 0), record.counts());
+        assertEquals(
+                "Not tested: 5 trials whose call did not recur, and 0 without a verdict.",
+                record.lines().get(1));
+        assertEquals(13, attempts.size());
+    }
+
+    @Test
+    void anErrorWithoutAVerdictDoesNotCount() {
+        ofTrials = Conclusion.UNKNOWN;
+        assertEquals(
+                new SweepRecord.Counts(4, 0, 16, 0, 0),
+                run(sweep(Sweep.Part.WHOLE), 99).counts());
+    }
+
+    @Test
+    void anErrorWithoutItsCrashDoesNotCount() {
+        omittedSteps = 1;
+        assertEquals(0, run(sweep(Sweep.Part.WHOLE), 99).counts().testedTrials());
+    }
+
+    @Test
+    void shardsDivideTheTrials() {
+        assertTrue(run(sweep(new Sweep.Part(1, 2, "")), 99).counts().openTrials() > 0);
+        assertEquals(16, run(sweep(new Sweep.Part(2, 2, "")), 99).counts().testedTrials());
+        assertEquals(16, attempts.size());
+    }
+
+    @Test
+    void onlyAnUnfinishedSweepOfTheSameBuildIsContinued() {
+        SweepRecord begun = run(sweep(Sweep.Part.WHOLE), 5);
+        Sweep ofAnotherBuild = sweep(new Sweep.Part(1, 1, "v2"));
+        ofAnotherBuild.resume(List.of(begun));
+        assertEquals(Optional.empty(), ofAnotherBuild.tour());
+
+        Sweep second = sweep(Sweep.Part.WHOLE);
+        second.resume(List.of(begun));
+        SweepRecord ended = run(second, 99);
+        assertEquals(16, attempts.size());
+
+        Sweep third = sweep(Sweep.Part.WHOLE);
+        third.resume(List.of(ended));
+        assertEquals(1, run(third, 99).tour().round());
+        assertEquals(32, attempts.size());
+    }
+
+    @Test
+    void aStoreThatDoesNotServeAloneGetsAClusterAndWhatNeverRunsIsNamed() {
+        Sweep sweep = sweep(Sweep.Part.WHOLE);
+        while (!sweep.hasEnded()) {
+            sweep.judged(
+                    sweep.draw(generator.context(sweep.cluster(), StoreProfile.UNKNOWN)),
+                    CrashRecord.NONE,
+                    Conclusion.UNKNOWN);
+        }
+        assertEquals(3, sweep.cluster().nodes());
+        assertTrue(
+                run(sweep, 0).lines().contains("Not tested: the calls of 'admin flush', which could not be recorded."));
+    }
+}
