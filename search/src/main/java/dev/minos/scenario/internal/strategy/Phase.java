@@ -76,7 +76,7 @@ public record Phase(Kind kind, String operation) {
     /** Returns the phases that its recording shows, each with the number of steps before it. */
     Map<Phase, Integer> shown() {
         return kind != Kind.OPERATION
-                ? Map.of(this, beginning(Crash.KILL).size())
+                ? Map.of(this, beginning(Crash.KILL, WRITES).size())
                 : Map.of(
                         new Phase(Kind.WRITES, ""),
                         0,
@@ -89,7 +89,7 @@ public record Phase(Kind kind, String operation) {
     }
 
     List<Plan.Step> recording(Crash restart, Fault end) {
-        List<Plan.Step> steps = kind == Kind.OPERATION ? new ArrayList<>() : beginning(restart);
+        List<Plan.Step> steps = kind == Kind.OPERATION ? new ArrayList<>() : beginning(restart, WRITES);
         for (Fault fault : kind == Kind.OPERATION ? List.of(run(), ofAll(restart), run(), run(), end) : List.of(end)) {
             steps.add(written(When.then(MOMENT), steps.isEmpty() ? RECORDED_WRITES : WRITES, PATIENCE)
                     .inject(fault, 1));
@@ -100,7 +100,8 @@ public record Phase(Kind kind, String operation) {
     /** @param length the time from the beginning of the phase to its last new call */
     List<Plan.Step> trial(SweepRecord.Trial trial, long length, Crash restart, long seed) {
         SweepFault fault = trial.fault();
-        List<Plan.Step> steps = beginning(restart);
+        // Clients read the latest keys after a fault, which may repair their pages before the retry.
+        List<Plan.Step> steps = beginning(restart, fault == SweepFault.ERROR_AND_RETRY ? 3 * WRITES : WRITES);
         When atCall = (steps.isEmpty() ? When.then(MOMENT / 2) : When.with(0))
                 .on(Trigger.Event.FILE, trial.call().trigger(), 0, 4 * MOMENT + 3 * length);
         Target target = fault.isError() ? Target.of(Alias.IT) : Target.Role.ALL;
@@ -124,7 +125,8 @@ public record Phase(Kind kind, String operation) {
         long wait = fault == SweepFault.ERROR_AND_POWER || isRecovery() ? MOMENT : BACK_OFF;
         if (isOperation() && (fault == SweepFault.ERROR_AND_RETRY || (fault == SweepFault.ERROR_AND_KILL && !syncs))) {
             steps.add(written(When.with(pause), WRITES_AFTER_FAULT, wait).inject(run(), 1));
-            pause += length;
+            // The disk holds the fsync after a failed one for a moment.
+            pause += length + (syncs ? MOMENT : 0);
             wait = MOMENT;
         }
         int writes = !isOperation() && fault == SweepFault.ERROR_AND_RETRY ? RECORDED_WRITES : WRITES_AFTER_FAULT;
@@ -135,14 +137,14 @@ public record Phase(Kind kind, String operation) {
     }
 
     /** The phase begins with the last of these steps. */
-    private List<Plan.Step> beginning(Crash restart) {
+    private List<Plan.Step> beginning(Crash restart, int writes) {
         List<Plan.Step> steps = new ArrayList<>();
         if (!operation.isEmpty()) {
             steps.add(When.then(0).inject(kind == Kind.FIRST_OPERATION ? ofAll(restart) : run(), 1));
         }
         if (isOperation() || isRecovery()) {
             Fault cause = isOperation() ? run() : ofAll(kind == Kind.READS ? Crash.POWER : restart);
-            steps.add(written(When.then(INSTANT), kind == Kind.READS ? RECORDED_WRITES : WRITES, PATIENCE)
+            steps.add(written(When.then(INSTANT), kind == Kind.READS ? RECORDED_WRITES : writes, PATIENCE)
                     .inject(cause, 1));
         }
         return steps;

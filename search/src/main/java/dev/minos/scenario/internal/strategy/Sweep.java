@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,10 @@ public final class Sweep implements Strategy {
 
     /** A search that finds little left to do repeats trials up to this number, which its verdict needs. */
     private static final int LEAST_TESTED = 3;
+
+    /** The first also ends in a power failure, so the kill adds more than the third. */
+    private static final List<SweepFault> AHEAD =
+            List.of(SweepFault.ERROR_AND_RETRY, SweepFault.ERROR_AND_KILL, SweepFault.ERROR_AND_POWER);
 
     private final CrashPoints.Rules rules;
     private final Part part;
@@ -70,7 +75,8 @@ public final class Sweep implements Strategy {
         public static final Part WHOLE = new Part(1, 1, "");
 
         boolean has(Trial trial) {
-            return Math.floorMod(trial.call().text().hashCode(), shards) == shard - 1;
+            // The low bits of the hash codes of such similar texts are often equal.
+            return new SplittableRandom((trial.call().text() + trial.fault()).hashCode()).nextInt(shards) == shard - 1;
         }
     }
 
@@ -207,7 +213,7 @@ public final class Sweep implements Strategy {
                         .count();
 
         return goesAhead(trial)
-                ? turn - faults.size()
+                ? AHEAD.indexOf(trial.fault()) - AHEAD.size()
                 : 2 * turn + (isKey(call) || call.phase().kind() == Phase.Kind.READS ? 0 : 1);
     }
 
