@@ -85,8 +85,9 @@ public interface SearchParameters {
         double SINGLE_NODES = 0.08;
 
         double CRASH_POINTS_BESIDE_CHAINS = 0.3;
-        double CRASH_POINTS = 0.2;
-        double SWEEP_BESIDE_CHAINS = 0.15;
+        double CRASH_POINTS = 0.45;
+        double CRASH_POINTS_OF_ONE_NODE = 0.2;
+        double SWEEP_BESIDE_CLUSTERS = 0.15;
         double SWEEP_UNTRIED = 4;
         double SWEEP = 1;
 

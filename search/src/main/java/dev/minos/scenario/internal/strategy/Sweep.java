@@ -152,7 +152,8 @@ public final class Sweep implements Strategy {
     public double share(DrawContext context) {
         SweepRecord known = record;
         boolean isEarly = known == null || due(known).anyMatch(this::goesAhead);
-        double usual = context.elects() ? Share.SWEEP_BESIDE_CHAINS : isEarly ? Share.SWEEP_UNTRIED : Share.SWEEP;
+        boolean hasClusters = repertoire.sizes().get(0) > 1;
+        double usual = hasClusters ? Share.SWEEP_BESIDE_CLUSTERS : isEarly ? Share.SWEEP_UNTRIED : Share.SWEEP;
         boolean canRun = new CrashPoints(rules).share(context) > 0 && !hasEnded();
         return canRun ? usual * context.profile().crashYield() : 0;
     }
