@@ -106,7 +106,7 @@ public record Phase(Kind kind, String operation) {
                 .on(Trigger.Event.FILE, trial.call().trigger(), 0, 4 * MOMENT + 3 * length);
         Target target = fault.isError() ? Target.of(Alias.IT) : Target.Role.ALL;
         // A node that exits stays down until the crash, which ends the error early.
-        long hold = fault.isError() ? PATIENCE + 4 * length : 1;
+        long hold = fault.isError() ? PATIENCE + BACK_OFF + 4 * length : 1;
         steps.add(atCall.inject(fault.atCall.of(target, seed, fault == SweepFault.STRICT_POWER), hold));
         if (fault.isError()) {
             afterError(trial, length, steps);
@@ -125,8 +125,8 @@ public record Phase(Kind kind, String operation) {
         long wait = fault == SweepFault.ERROR_AND_POWER || isRecovery() ? MOMENT : BACK_OFF;
         if (isOperation() && (fault == SweepFault.ERROR_AND_RETRY || (fault == SweepFault.ERROR_AND_KILL && !syncs))) {
             steps.add(written(When.with(pause), WRITES_AFTER_FAULT, wait).inject(run(), 1));
-            // The disk holds the fsync after a failed one for a moment.
-            pause += length + (syncs ? MOMENT : 0);
+            // The operation may back off although the writes go on.
+            pause += length + (syncs ? BACK_OFF * 3 / 4 : 0);
             wait = MOMENT;
         }
         int writes = !isOperation() && fault == SweepFault.ERROR_AND_RETRY ? RECORDED_WRITES : WRITES_AFTER_FAULT;
