@@ -11,12 +11,15 @@ import dev.minos.kv.client.UnavailableException;
 import dev.minos.kv.client.Watch;
 import dev.minos.kv.fixture.TestCertificates;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -124,6 +127,29 @@ final class SecurityIT {
                     200,
                     client.send(request, HttpResponse.BodyHandlers.ofString()).statusCode());
         }
+    }
+
+    @Test
+    @TakesLong
+    void aBlockingQueryEndsWhenItsClientDies() throws Exception {
+        assertEquals(200, as(APP, "PUT", "/key/app/large", "x".repeat(500_000)).statusCode());
+        awaitWaiting(0);
+        URI node = cluster.uri(leader, "/");
+        String request = "GET /v1/kv/app/large?index=999999999 HTTP/1.1\r\nHost: node\r\nAuthorization: Bearer " + APP
+                + "\r\n\r\n";
+        // Only the TCP connection is closed, so the node gets no close_notify.
+        try (Socket tcp = new Socket(node.getHost(), node.getPort())) {
+            Socket tls = ours.trusting().getSocketFactory().createSocket(tcp, node.getHost(), node.getPort(), false);
+            tls.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            awaitWaiting(1);
+        }
+        awaitWaiting(0);
+        as(APP, "DELETE", "/key/app/large", null);
+    }
+
+    private static void awaitWaiting(int count) {
+        String line = "minos_waiting_requests " + count + ".0";
+        Await.until(line, () -> as(PROMETHEUS, "GET", "/metrics", null).body().contains(line));
     }
 
     /** Else one application could use up the sequence numbers of another one. */

@@ -12,6 +12,7 @@ import dev.minos.kv.http.internal.response.Responses;
 import dev.minos.kv.http.internal.response.Responses.Response;
 import dev.minos.kv.http.internal.watch.Dispatcher;
 import dev.minos.kv.http.internal.watch.LeaderContact;
+import dev.minos.kv.internal.body.Transfer;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.memory.Workspace;
 import dev.minos.kv.raft.Chore;
@@ -227,6 +228,7 @@ final class Queries implements AutoCloseable {
         private final long deadlineNanos;
         private volatile CompletableFuture<Void> woken = CompletableFuture.completedFuture(null);
         private volatile boolean isEnded;
+        private volatile boolean isDropped;
 
         Waiter(HttpServerExchange exchange, Query query, Level level, long index, long deadlineNanos) {
             this.exchange = exchange;
@@ -259,7 +261,9 @@ final class Queries implements AutoCloseable {
                 if (!isEnded && !isClosed) {
                     Hold.begin(exchange, this::retry);
                 }
-                send(exchange, query, level);
+                if (!isDropped) {
+                    send(exchange, query, level);
+                }
             } catch (RuntimeException e) {
                 failed(exchange, query.group(), e);
             }
@@ -291,6 +295,11 @@ final class Queries implements AutoCloseable {
             } else {
                 exchange.getIoThread().execute(() -> {
                     if (waiters.contains(this) && hasClientLeft()) {
+                        // Over TLS, a response would neither be written nor fail, and would keep its memory.
+                        if (exchange.getConnection().getSslSessionInfo() != null) {
+                            isDropped = true;
+                            Transfer.disconnecting(exchange).run();
+                        }
                         end();
                     }
                 });
