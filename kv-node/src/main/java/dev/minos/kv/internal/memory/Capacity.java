@@ -49,18 +49,22 @@ public record Capacity(long heapBytes, int descriptors, int cores, int groups) {
     }
 
     public int forwardedReads() {
-        return Math.min(512, descriptors / 16);
+        return Math.min(512, descriptors / 8 / leaders());
     }
 
     /** For each leader. */
     public int forwardedWrites() {
-        return Math.min(64, descriptors / 64);
+        return Math.min(64, descriptors / 32 / leaders());
+    }
+
+    /** The nodes that requests are forwarded to. Idle connections to the previous leader stay open for a while. */
+    private int leaders() {
+        return Math.min(groups + 1, 4);
     }
 
     /** All connections to the HTTP port. */
     public int connections() {
-        // Idle connections to the previous leader stay open for a while.
-        int forwarding = (forwardedReads() + forwardedWrites()) * Math.min(groups + 1, 4);
+        int forwarding = (forwardedReads() + forwardedWrites()) * leaders();
         int storage = groups * (storeFiles() + DESCRIPTORS_PER_GROUP);
         int left = descriptors - FIXED_DESCRIPTORS - cores * DESCRIPTORS_PER_CORE - storage - forwarding;
         return (int) Math.min(left, heapBytes / CONNECTION_BYTES);
