@@ -9,11 +9,11 @@ import io.undertow.server.protocol.http.HttpServerConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.xnio.IoUtils;
@@ -35,7 +35,7 @@ public final class Admission {
 
     private final Capacity capacity;
     private final Refusals refusals = new Refusals();
-    private final Map<StreamConnection, Connection> open = new HashMap<>();
+    private final Map<StreamConnection, Connection> open = new ConcurrentHashMap<>();
     private final NavigableSet<Connection> provisional = new TreeSet<>(
             Comparator.<Connection>comparingLong(each -> each.evictableNanos).thenComparingLong(each -> each.number));
     private long accepted;
@@ -61,14 +61,14 @@ public final class Admission {
         }
     }
 
-    /** Its fields are guarded by the lock of the admission. */
+    /** The lock of the admission guards its fields. A request uses the volatile ones without it. */
     final class Connection {
         private final long number = accepted++;
         private StreamConnection channel;
         private long evictableNanos;
-        private boolean hasSlot;
+        private volatile boolean hasSlot;
         private boolean isWaiting;
-        private boolean isStatusDue;
+        private volatile boolean isStatusDue;
 
         private Connection(StreamConnection socket) {
             this.channel = socket;
@@ -110,15 +110,26 @@ public final class Admission {
     }
 
     /** For every request, also one that is not authorized. */
-    synchronized void requested(HttpServerExchange exchange) {
+    void requested(HttpServerExchange exchange) {
         Connection connection = connectionOf(exchange);
-        if (connection != null) {
+        if (connection != null && connection.isStatusDue) {
             connection.isStatusDue = false;
         }
     }
 
     /** Returns why an authorized request is refused, or null if it may run. On the I/O thread of its connection. */
-    public synchronized @Nullable String admit(HttpServerExchange exchange, Priority priority) {
+    public @Nullable String admit(HttpServerExchange exchange, Priority priority) {
+        Connection connection = connectionOf(exchange);
+        // Only the end of a request or of the connection takes a slot away, so most requests need no lock.
+        boolean hasRoom = connection != null && connection.hasSlot && priority != Priority.WAITING;
+        String refusal = hasRoom ? null : findRoom(exchange, priority);
+        if (refusal == null) {
+            exchange.putAttachment(Refusals.KEY, refusals);
+        }
+        return refusal;
+    }
+
+    private synchronized @Nullable String findRoom(HttpServerExchange exchange, Priority priority) {
         Connection connection = connectionOf(exchange);
         if (connection == null) {
             return FULL;
@@ -136,7 +147,6 @@ public final class Admission {
             connection.isWaiting = true;
             after(exchange, () -> endWait(connection));
         }
-        exchange.putAttachment(Refusals.KEY, refusals);
         return null;
     }
 

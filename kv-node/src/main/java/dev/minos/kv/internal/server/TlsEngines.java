@@ -1,7 +1,9 @@
 package dev.minos.kv.internal.server;
 
 import dev.minos.kv.security.Tls;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -11,6 +13,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +30,13 @@ final class TlsEngines {
 
     /** Any thread may call the result. */
     static Supplier<SSLEngine> of(Tls tls) {
-        SslContext boringSsl = Boolean.getBoolean("minos.tls.jdk") ? null : boringSsl(tls.keys());
+        SSLContext jdk = tls.server();
+        SslContext boringSsl =
+                Boolean.getBoolean("minos.tls.jdk") ? null : boringSsl(tls.keys(), jdk.createSSLEngine());
         log.info("HTTPS uses {}", boringSsl == null ? "the JDK's TLS" : "BoringSSL");
         if (boringSsl != null) {
             return () -> boringSsl.newEngine(ByteBufAllocator.DEFAULT);
         }
-        SSLContext jdk = tls.server();
         return () -> {
             SSLEngine engine = jdk.createSSLEngine();
             engine.setUseClientMode(false);
@@ -41,7 +45,8 @@ final class TlsEngines {
         };
     }
 
-    private static @Nullable SslContext boringSsl(X509KeyManager keys) {
+    /** @param jdk has the protocols and cipher suites that the JVM's security settings allow */
+    private static @Nullable SslContext boringSsl(X509KeyManager keys, SSLEngine jdk) {
         String alias = keys.chooseClientAlias(new String[] {"EC", "RSA"}, null, null);
         if (alias == null || !OpenSsl.isAvailable()) {
             return null;
@@ -51,7 +56,10 @@ final class TlsEngines {
                     .sslProvider(SslProvider.OPENSSL)
                     // No client is asked for a certificate, but the default would load all of the JDK's authorities.
                     .trustManager(keys.getCertificateChain(alias))
-                    .protocols(PROTOCOLS)
+                    .protocols(Stream.of(PROTOCOLS)
+                            .filter(List.of(jdk.getEnabledProtocols())::contains)
+                            .toList())
+                    .ciphers(List.of(jdk.getEnabledCipherSuites()), SupportedCipherSuiteFilter.INSTANCE)
                     .build();
         } catch (SSLException e) {
             log.warn("BoringSSL cannot use the certificate: {}", e.getMessage());

@@ -92,10 +92,7 @@ final class ListenerTest {
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA", "Ed25519"})
     void stalledHandshakesKeepNoClientOut(String algorithm, @TempDir Path directory) throws Exception {
-        TestKeys keys = TestKeys.of(algorithm);
-        Path pem = TestKeys.write(
-                directory.resolve("node.pem"), keys.certificate(), keys.pair().getPrivate());
-        Tls tls = new Tls(pem, pem, pem);
+        Tls tls = selfSigned(algorithm, directory);
         SSLEngine client = tls.client().createSSLEngine();
         client.setUseClientMode(true);
         byte[] hello = new byte[32 << 10];
@@ -125,6 +122,34 @@ final class ListenerTest {
             disconnect();
             awaitMetric("minos_connections 0.0");
         }
+    }
+
+    @Test
+    void aConnectionWithASlotDoesNotWaitForTheLock() throws Exception {
+        try (Listener listener = start(null)) {
+            Socket established = connect(listener);
+            assertEquals("200", ask(established, Priority.CLIENT));
+            synchronized (admission) {
+                assertEquals("200", ask(established, Priority.CLIENT));
+            }
+        }
+    }
+
+    @Test
+    void boringSslOffersACipherSuiteOfTheJdkThatNettyOmits(@TempDir Path directory) throws Exception {
+        Tls tls = selfSigned("EC", directory);
+        try (Listener listener = start(tls)) {
+            SSLSocket socket = (SSLSocket) connect(listener, tls.client().getSocketFactory());
+            socket.setEnabledCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256"});
+            assertEquals("200", ask(socket, Priority.CLIENT));
+        }
+    }
+
+    private static Tls selfSigned(String algorithm, Path directory) throws Exception {
+        TestKeys keys = TestKeys.of(algorithm);
+        Path pem = TestKeys.write(
+                directory.resolve("node.pem"), keys.certificate(), keys.pair().getPrivate());
+        return new Tls(pem, pem, pem);
     }
 
     private Listener start(@Nullable Tls tls) throws IOException {
