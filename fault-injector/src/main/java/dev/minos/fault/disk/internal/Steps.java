@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -46,7 +47,7 @@ public final class Steps implements DiskSteps {
     private @Nullable Inode unreadable;
     private long unreadableFrom;
     private long directorySteps;
-    private volatile long failedReads;
+    private final AtomicLong failedReads = new AtomicLong();
     private volatile long processNanos = System.nanoTime();
     private long errorNanos = System.nanoTime() - AFTER_ERROR_NANOS;
 
@@ -84,7 +85,7 @@ public final class Steps implements DiskSteps {
     /** Announces a read, waits while it is held, and refuses it if a fault has struck there. */
     void read(Inode file, long offset, int length, BooleanSupplier isKilled) throws Refusal {
         if (file.equals(unreadable) && offset + length > unreadableFrom) {
-            failedReads++;
+            failedReads.incrementAndGet();
             throw new Refusal(Refusal.EIO);
         }
 
@@ -101,7 +102,7 @@ public final class Steps implements DiskSteps {
 
     @Override
     public long failedReads() {
-        return failedReads;
+        return failedReads.get();
     }
 
     @Override
