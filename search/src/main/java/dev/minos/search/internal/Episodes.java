@@ -222,6 +222,11 @@ final class Episodes {
         return taken;
     }
 
+    /** The limits of values are being probed, and {@link #padWithin} will follow. */
+    synchronized void awaitValues() {
+        sweep.awaitValues();
+    }
+
     synchronized String sweepProgress() {
         return sweep.progress();
     }

@@ -346,6 +346,7 @@ public final class Search {
     }
 
     private void findValueLimits(Job job) throws IOException, InterruptedException {
+        episodes.awaitValues();
         ValueLimits limits;
         try {
             limits = ValueLimits.find(Objects.requireNonNull(job.cluster), this::isOver);

@@ -116,7 +116,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
         line("  " + own.faultRate());
         own.crashPoints().forEach(steps -> line("  " + steps));
-        all.sweep().ifPresent(sweep -> sweep.lines().forEach(text -> line("  " + text)));
+        all.sweepLines().forEach(text -> line("  " + text));
         all.neverRan().forEach(faults -> line("  " + faults));
         suspects.forEach(this::line);
         line("report   " + page);

@@ -64,6 +64,7 @@ public final class Sweep implements Strategy {
     private @Nullable SweepRecord record;
     private int round;
     private int tested;
+    private boolean awaitsValues;
 
     /**
      * The part of a sweep that one search has.
@@ -120,7 +121,10 @@ public final class Sweep implements Strategy {
                 .max(Comparator.comparingInt(one -> one.tour().round()))
                 .ifPresent(latest -> {
                     round = latest.tour().round() + 1;
-                    record = latest.trials().filter(part::has).anyMatch(latest::isOpen) ? latest : null;
+                    // Alone, a tour that lacks a phase cannot pass, and the user may have removed the cause.
+                    boolean canPass =
+                            !rules.isAlone() || latest.tour().unrecorded().isEmpty();
+                    record = canPass && latest.trials().filter(part::has).anyMatch(latest::isOpen) ? latest : null;
                 });
     }
 
@@ -239,8 +243,14 @@ public final class Sweep implements Strategy {
         return draft;
     }
 
+    /** Takes no recording until {@link #recordAgain}, or another job could complete the tour with short values. */
+    public void awaitValues() {
+        awaitsValues = true;
+    }
+
     /** Forgets the recordings so far, since the clients' values have changed. */
     public void recordAgain() {
+        awaitsValues = false;
         recorded.clear();
         recording.clear();
     }
@@ -253,7 +263,7 @@ public final class Sweep implements Strategy {
     public Optional<Attempt> judged(Draft draft, CrashRecord run, Conclusion conclusion) {
         Phase phase = recording.remove(draft);
         Trial trial = running.remove(draft);
-        if (record == null && phase != null) {
+        if (record == null && phase != null && !awaitsValues) {
             // A store that fails at the closing crash has shown its calls all the same.
             int last = draft.steps().size() - 1;
             boolean isWhole = run.calls().size() > last + 1
@@ -309,8 +319,14 @@ public final class Sweep implements Strategy {
                 .allMatch(phase -> Collections.frequency(failedRecordings, phase) >= RECORDING_ATTEMPTS)) {
             Map<Phase, Map<String, Long>> inOrder = new LinkedHashMap<>();
             phases.forEach(phase -> inOrder.put(phase, recorded.getOrDefault(phase, Map.of())));
-            record = new SweepRecord(new Tour(
-                    setup, round, Tour.stops(inOrder, faults), unrecorded().toList()));
+            List<Tour.Stop> stops = Tour.stops(inOrder, faults);
+            List<Phase> idle = phases.stream()
+                    .filter(phase -> phase.kind() == Phase.Kind.WRITES || phase.kind() == Phase.Kind.OPERATION)
+                    .filter(recorded::containsKey)
+                    .filter(phase ->
+                            stops.stream().noneMatch(stop -> stop.call().phase().equals(phase)))
+                    .toList();
+            record = new SweepRecord(new Tour(setup, round, stops, unrecorded().toList(), idle));
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,6 +20,7 @@ public final class SweepRecord {
 
     private final Map<Trial, List<Result>> results = new LinkedHashMap<>();
     private final Set<Phase> unrecorded = new LinkedHashSet<>();
+    private final Set<Phase> idle = new LinkedHashSet<>();
     private final Map<Tour.Call, Tour.Stop> stops = new LinkedHashMap<>();
     private final String setup;
     private final int round;
@@ -46,6 +48,7 @@ public final class SweepRecord {
     /** Each shard records a tour of its own, and the sweep owes the calls of all. */
     public void add(Tour tour) {
         unrecorded.addAll(tour.unrecorded());
+        idle.addAll(tour.idle());
         for (Tour.Stop stop : tour.stops()) {
             stops.putIfAbsent(stop.call(), stop);
             stop.faults().forEach(fault -> results.putIfAbsent(new Trial(stop.call(), fault), new ArrayList<>()));
@@ -57,7 +60,7 @@ public final class SweepRecord {
     }
 
     Tour tour() {
-        return new Tour(setup, round, List.copyOf(stops.values()), List.copyOf(unrecorded));
+        return new Tour(setup, round, List.copyOf(stops.values()), List.copyOf(unrecorded), List.copyOf(idle));
     }
 
     Stream<Trial> trials() {
@@ -124,6 +127,25 @@ public final class SweepRecord {
         return of(trial).contains(Result.NO_VERDICT);
     }
 
+    /** Returns how many of its tested trials none of these records has tested. */
+    public long testedOutside(List<SweepRecord> others) {
+        return trials().filter(trial -> isTested(trial) && others.stream().noneMatch(other -> other.isTested(trial)))
+                .count();
+    }
+
+    /** Returns why a search that consists of this sweep has tested too little. */
+    public Optional<String> shortfall() {
+        if (!unrecorded.isEmpty()) {
+            return Optional.of("the calls of '" + unrecorded.iterator().next().text() + "' could not be recorded");
+        }
+        long tested = counts().testedTrials;
+        long ended = tested + givenUp().count();
+        return tested > 0 && tested * 3 >= ended
+                ? Optional.empty()
+                : Optional.of("the sweep judged " + tested + " of the " + Formats.count(ended, "trial")
+                        + " that ended; it must judge at least one, and a third of all");
+    }
+
     public List<String> lines() {
         Counts counts = counts();
         List<String> lines = new ArrayList<>();
@@ -143,6 +165,7 @@ public final class SweepRecord {
                 .map(Phase::text)
                 .distinct()
                 .forEach(phase -> lines.add("Not tested: the calls of '" + phase + "', which could not be recorded."));
+        idle.forEach(phase -> lines.add("Not tested: '" + phase.text() + "', of which no disk call was seen."));
         return lines;
     }
 }

@@ -1,5 +1,7 @@
 package dev.minos.scenario.internal.strategy;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.NthFile;
 import java.util.ArrayList;
@@ -16,8 +18,14 @@ import java.util.stream.Collectors;
  * @param setup what a later search must have in common with this one to continue it
  * @param round how many sweeps with that setup had ended before
  * @param unrecorded the phases that could not be run
+ * @param idle the writes and operations that ran without a call of their own
  */
-public record Tour(String setup, int round, List<Stop> stops, List<Phase> unrecorded) {
+public record Tour(
+        String setup,
+        int round,
+        List<Stop> stops,
+        List<Phase> unrecorded,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> idle) {
 
     /** Of files that differ only in their numbers. An operation's fsyncs count in all that the run has listed. */
     private static final int MOST_FILES = 3;

@@ -287,7 +287,7 @@ public final class SearchRecord {
     public List<String> remarks() {
         List<String> lines = new ArrayList<>(shards.lines());
         lines.addAll(knownLines());
-        sweep().map(SweepRecord::lines).ifPresent(lines::addAll);
+        lines.addAll(sweepLines());
         unseen().forEach(one -> lines.add(one.text()));
         if (conclusion() != Conclusion.VIOLATED) {
             lines.addAll(coverage.gaps());
@@ -312,6 +312,23 @@ public final class SearchRecord {
     /** The sweep in which the latest search took part. */
     public Optional<SweepRecord> sweep() {
         return Optional.ofNullable(sweep);
+    }
+
+    /** Minos cannot tell whether the store has changed, so these lines also say how much of the result is old. */
+    public List<String> sweepLines() {
+        if (sweep == null) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(sweep.lines());
+        long old = sweep.testedOutside(
+                latest().flatMap(own -> own.sweep().stream()).toList());
+        if (old > 0) {
+            lines.add(
+                    1,
+                    "Earlier searches judged " + old
+                            + " of these trials. If the store has changed since, start a new sweep with another --store-build.");
+        }
+        return lines;
     }
 
     public Collection<SweepRecord> sweeps() {

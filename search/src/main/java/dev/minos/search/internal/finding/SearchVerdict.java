@@ -4,6 +4,8 @@ import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.strategy.SweepRecord;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the outcome of a search: whether it found something new, and otherwise whether it tested enough. */
@@ -87,8 +89,18 @@ final class SearchVerdict {
             return passedWithFaults + " of " + count(withFaults, "episode") + " with faults" + others
                     + "; a third of them must pass";
         }
-        if (search.struck() == 0 && search.scopes.stream().anyMatch(Entry.Scope::needsCrashPoint)) {
+        boolean onlySweeps = search.scopes.stream().anyMatch(Entry.Scope::needsCrashPoint);
+        if (search.struck() == 0 && onlySweeps) {
             return "no fault struck at a step by which the store changes the files of its data directory";
+        }
+        // The releases that stored no outcome had no sweep.
+        if (onlySweeps && search.starts().stream().anyMatch(start -> start.continues() != null)) {
+            Optional<String> gap = search.sweep()
+                    .map(SweepRecord::shortfall)
+                    .orElse(Optional.of("the time was over before the calls were recorded; give it a longer --time"));
+            if (gap.isPresent()) {
+                return gap.get();
+            }
         }
         String upgrade = FaultKind.UPGRADE.verb();
         if (search.listedFaults.contains(upgrade)

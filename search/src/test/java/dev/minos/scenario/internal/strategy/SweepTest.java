@@ -42,6 +42,8 @@ final class SweepTest {
             call -> NthFile.parse(call).orElseThrow().step();
     private Conclusion ofTrials = Conclusion.EXPECTED;
     private int omittedSteps;
+    private Map<String, Long> ofFlush = Map.of(LOG, 1L, TABLE + 1, 5L, TABLE + 2, 9L);
+    private boolean flushFails;
 
     private Sweep sweep(Sweep.Part part) {
         CrashPoints.Rules rules =
@@ -57,10 +59,11 @@ final class SweepTest {
             plans.add(String.join("; ", drawn.scenario().plan().lines()));
             boolean isTrial = sweep.tour().isPresent();
             List<Plan.Step> steps = drawn.draft().steps();
+            boolean fails = flushFails && steps.stream().anyMatch(step -> step.fault() instanceof AdminFault);
             sweep.judged(
                             drawn.draft(),
                             recordOf(steps.subList(0, steps.size() - (isTrial ? omittedSteps : 0))),
-                            isTrial ? ofTrials : Conclusion.EXPECTED)
+                            isTrial ? ofTrials : fails ? Conclusion.UNKNOWN : Conclusion.EXPECTED)
                     .ifPresent(attempts::add);
         }
         SweepRecord record = new SweepRecord(sweep.tour().orElseThrow());
@@ -90,10 +93,7 @@ final class SweepTest {
                     evidence,
                     null,
                     on == null ? null : on.text()));
-            calls.add(
-                    step.fault() instanceof AdminFault
-                            ? Map.of(LOG, 1L, TABLE + 1, 5L, TABLE + 2, 9L)
-                            : Map.of(LOG, 1L, READ, 50L));
+            calls.add(step.fault() instanceof AdminFault ? ofFlush : Map.of(LOG, 1L, READ, 50L));
         }
         return new CrashRecord(List.of(), faults, faults, calls);
     }
@@ -145,6 +145,35 @@ final class SweepTest {
     void anErrorWithoutItsCrashDoesNotCount() {
         omittedSteps = 1;
         assertEquals(0, run(sweep(Sweep.Part.WHOLE), 99).counts().testedTrials());
+    }
+
+    @Test
+    void anOperationWithoutCallsIsNamed() {
+        ofFlush = Map.of(LOG, 1L);
+        List<String> lines = run(sweep(Sweep.Part.WHOLE), 99).lines();
+        assertEquals(
+                List.of("Not tested: 'admin flush', of which no disk call was seen."), lines.subList(1, lines.size()));
+    }
+
+    @Test
+    void aTourThatLacksAPhaseIsRecordedAgain() {
+        flushFails = true;
+        Sweep second = sweep(Sweep.Part.WHOLE);
+        second.resume(List.of(run(sweep(Sweep.Part.WHOLE), 1)));
+        assertEquals(Optional.empty(), second.tour());
+    }
+
+    @Test
+    void noTourIsCompletedWhileTheValuesAreProbed() {
+        Sweep sweep = sweep(Sweep.Part.WHOLE);
+        sweep.awaitValues();
+        for (int i = 0; i < 5; i++) {
+            var draft = sweep.draw(generator.context(ONE, StoreProfile.UNKNOWN));
+            sweep.judged(draft, recordOf(draft.steps()), Conclusion.EXPECTED);
+        }
+        assertEquals(Optional.empty(), sweep.tour());
+        sweep.recordAgain();
+        assertEquals(16, run(sweep, 99).counts().testedTrials());
     }
 
     @Test

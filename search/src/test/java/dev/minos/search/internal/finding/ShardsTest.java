@@ -5,6 +5,7 @@ import static dev.minos.scenario.Conclusion.FAILED;
 import static dev.minos.scenario.Conclusion.UNKNOWN;
 import static dev.minos.scenario.Conclusion.VIOLATED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
@@ -26,6 +27,13 @@ final class ShardsTest {
             {"finding":{"key":"k","description":"a bug","sentence":"s","counterexample":[],"run":"r",\
             "reproduction":{"scenario":"f","plan":[],"command":"c"}}}
             """;
+
+    private static final String STRIKES =
+            """
+            {"scope":{"workloads":[],"faults":[],"events":[],"omitted":[],"needsCrashPoint":true}}
+            """ + PASSES.replace("\"finding\"", "\"struck\":[\"kill at write log\"],\"finding\"");
+    private static final String PHASE = "{\"kind\":\"operation\",\"operation\":\"flush\"}";
+    private static final String CALL = "{\"phase\":" + PHASE + ",\"trigger\":\"write log\"}";
 
     @TempDir
     private Path out = Path.of("");
@@ -123,6 +131,51 @@ final class ShardsTest {
                 """;
         Files.writeString(Journal.create(directory, journal).file(), start + lines);
         return directory;
+    }
+
+    @Test
+    void aSweepThatTestedTooLittleDoesNotPass() throws IOException {
+        String tested = attempt("kill", "tested");
+        String missed = attempt("tear", "did_not_recur")
+                + attempt("power", "did_not_recur")
+                + attempt("strict_power", "no_verdict");
+        assertEquals(EXPECTED, sweep("begun", tour("") + tested).conclusion());
+        assertEquals(
+                List.of(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN),
+                List.of(
+                        sweep("no-tour", "").conclusion(),
+                        sweep("no-trial", tour("")).conclusion(),
+                        sweep("unrecorded", tour(PHASE) + tested).conclusion(),
+                        sweep("given-up", tour("") + tested + missed.repeat(2)).conclusion()));
+    }
+
+    @Test
+    void aContinuedSweepSaysHowManyOfItsTrialsAreOld() throws IOException {
+        String first =
+                sweep("a", tour("") + attempt("kill", "tested")).remarks().toString();
+        assertFalse(first.contains("Earlier searches"), first);
+        String second =
+                sweep("a", tour("") + attempt("tear", "tested")).remarks().toString();
+        assertTrue(second.contains("Earlier searches judged 1 of these trials"), second);
+    }
+
+    private static String tour(String unrecorded) {
+        return """
+                {"tour":{"setup":"s","stops":[{"call":%s,"faults":["kill","tear","power","strict_power"]}],"unrecorded":[%s]}}
+                """.formatted(CALL, unrecorded);
+    }
+
+    private static String attempt(String fault, String result) {
+        return """
+                {"attempt":{"trial":{"call":%s,"fault":"%s"},"result":"%s"}}
+                """.formatted(CALL, fault, result);
+    }
+
+    private SearchRecord sweep(String name, String lines) throws IOException {
+        try (SearchDirectory directory = begin(name, "1/1", STRIKES + lines)) {
+            directory.end();
+            return directory.all();
+        }
     }
 
     private static SearchRecord read(Path... directories) throws IOException {
