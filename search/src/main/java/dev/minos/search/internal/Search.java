@@ -334,6 +334,11 @@ public final class Search {
         }
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
+        boolean hasPassed = results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
+        if (hasPassed && job.use.sweeps && scope.padsValues() && !knowsValues.get()) {
+            // The probe of the values follows, but another job may end its recording first.
+            episodes.awaitValues();
+        }
         List<Found> found = judge(job, number, next, results);
         for (RunResult result : results) {
             Trees.remove(result.directory());
@@ -342,7 +347,7 @@ public final class Search {
         for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
             reproduce(job, found.get(i), earlier);
         }
-        return results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
+        return hasPassed;
     }
 
     private void findValueLimits(Job job) throws IOException, InterruptedException {
