@@ -40,12 +40,17 @@ class MinosSystemIT {
         return new MinosSystem(nodes, directory, options, 7, Rig.plain(), JvmUnderTest.build());
     }
 
+    /** One look can find no leader, for example if a busy node answers too late. */
+    private static String awaitLeader(Cluster cluster) {
+        return Await.value(() -> "a leader", PATIENCE, cluster::leader);
+    }
+
     @Test
     void aFollowerThatCannotReachTheLeaderConfirmsNoReadAndStillRedirectsToTheAddressOfClients() throws Exception {
         try (MinosSystem system = system(3, Map.of("election-timeout", "10s..12s", "failpoints", "true"))) {
             system.start(PATIENCE);
             Cluster cluster = system.cluster();
-            String leader = Objects.requireNonNull(cluster.leader());
+            String leader = awaitLeader(cluster);
             String follower = system.nodes().stream()
                     .filter(node -> !node.equals(leader))
                     .findFirst()
@@ -101,7 +106,7 @@ class MinosSystemIT {
             }
             String hits = String.valueOf(entries.get(1).evidence());
             assertTrue(hits.matches(".*the rule hit [1-9]\\d* times.*"), hits);
-            String before = Objects.requireNonNull(system.cluster().leader());
+            String before = awaitLeader(system.cluster());
             try (Injection transfer = injector.inject(Fault.parse("transfer followers"))) {
                 assertTrue(transfer.isInstalled(), entries::toString);
             }
@@ -121,14 +126,14 @@ class MinosSystemIT {
                 List<FaultLog.Entry> entries = new CopyOnWriteArrayList<>();
                 log.onEntry(entries::add);
 
-                String before = Objects.requireNonNull(cluster.leader());
+                String before = awaitLeader(cluster);
                 injector.inject(Fault.parse("transfer followers")).close();
                 assertNotEquals(before, cluster.leader());
 
                 try (Injection removed = injector.inject(Fault.parse("remove followers"))) {
                     assertTrue(removed.isInstalled(), entries.toString());
                     assertEquals(
-                            List.of(Objects.requireNonNull(cluster.leader())),
+                            List.of(awaitLeader(cluster)),
                             Objects.requireNonNull(cluster.raft()).members());
                     removed.nodes()
                             .forEach(node -> assertFalse(cluster.process(node).isAlive()));
@@ -197,7 +202,7 @@ class MinosSystemIT {
 
                 Injection crash = injector.inject(Fault.parse("crash log-sync followers"));
                 assertTrue(crash.isInstalled(), entries.toString());
-                String leader = Objects.requireNonNull(cluster.leader());
+                String leader = awaitLeader(cluster);
                 try (SystemClient client = system.client(leader, Duration.ofSeconds(1))) {
                     Reply lost = client.execute(new Request.Write("k", "for nobody to write down"));
                     assertEquals(Outcome.INFO, lost.outcome());
