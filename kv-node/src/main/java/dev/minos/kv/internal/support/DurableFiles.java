@@ -3,6 +3,7 @@ package dev.minos.kv.internal.support;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,7 +18,11 @@ public final class DurableFiles {
     public static void replace(Path file, String unfinished, Properties properties) throws IOException {
         StringWriter text = new StringWriter();
         properties.store(text, null);
-        Path draft = Files.writeString(file.resolveSibling(unfinished), text.toString());
+        replace(file, unfinished, text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void replace(Path file, String unfinished, byte[] content) throws IOException {
+        Path draft = Files.write(file.resolveSibling(unfinished), content);
         sync(draft);
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         // Or the new name is lost with the power.

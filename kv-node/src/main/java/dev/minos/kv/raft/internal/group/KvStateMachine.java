@@ -8,8 +8,10 @@ import dev.minos.kv.raft.internal.storage.AppliedMark;
 import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.Checkpoints;
 import dev.minos.kv.raft.internal.storage.LiveStore;
+import dev.minos.kv.raft.internal.storage.MembersCopy;
 import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
+import dev.minos.kv.raft.internal.storage.VoteFile;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.Position;
@@ -77,6 +79,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private final Consumer<String> fatal;
     private @Nullable Path liveDirectory;
     private @Nullable AppliedMark mark;
+    private @Nullable MembersCopy membersCopy;
     private volatile long restUntilNanos = System.nanoTime();
     private volatile @Nullable IOException snapshotFailure;
     private volatile boolean isDismissed;
@@ -121,6 +124,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             Path home = storage.getStorageDir().getRoot().toPath();
             liveDirectory = home.resolve("live");
             mark = AppliedMark.open(home);
+            VoteFile.install(storage);
+            membersCopy =
+                    MembersCopy.open(storage.getStorageDir().getCurrentDir().toPath());
             startFrom(checkpoints.open(storage, liveDirectory));
         });
     }
@@ -387,6 +393,12 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
         super.notifyConfigurationChanged(term, index, members);
+        try {
+            Objects.requireNonNull(membersCopy).update(term, index, members);
+        } catch (IOException e) {
+            fatal.accept("the list of members cannot be written: " + e.getMessage());
+            throw new UncheckedIOException(e);
+        }
         log.atInfo()
                 .addKeyValue("index", index)
                 .addKeyValue(

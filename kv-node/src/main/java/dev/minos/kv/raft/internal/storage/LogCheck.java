@@ -1,11 +1,9 @@
 package dev.minos.kv.raft.internal.storage;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +37,12 @@ public final class LogCheck {
         SnapshotDirectory.finishExchange(group);
         Path current = group.resolve("current");
         long applied = AppliedMark.read(group);
-        if (applied >= 0 && !Files.exists(current.resolve("raft-meta"))) {
+        if (applied >= 0 && !Files.exists(current.resolve(VoteFile.NAME))) {
             throw new IOException("the Raft log in " + group
                     + " is missing, though the node had applied it up to index " + applied + ADVICE);
         }
-        readConfiguration(current.resolve("raft-meta.conf"));
+        VoteFile.discardIfNeverUsed(group);
+        MembersCopy.repair(current);
         List<LogFiles.Segment> files = LogFiles.in(current).segments();
         for (LogFiles.Segment file : files) {
             look(file);
@@ -86,20 +85,6 @@ public final class LogCheck {
         if (last >= 0) {
             firstIndex = Math.min(firstIndex, file.first());
             lastIndex = Math.max(lastIndex, last);
-        }
-    }
-
-    /** Ratis would pass over a file of members that it cannot read, and go on with those of the command line. */
-    private static void readConfiguration(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return;
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            if (!LogEntryProto.parseFrom(in).hasConfigurationEntry()) {
-                throw new IOException("it lists no members");
-            }
-        } catch (IOException e) {
-            throw new IOException("the list of members in " + file + " cannot be read: " + e.getMessage(), e);
         }
     }
 }

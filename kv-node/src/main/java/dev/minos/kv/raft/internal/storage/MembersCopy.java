@@ -1,0 +1,91 @@
+package dev.minos.kv.raft.internal.storage;
+
+import dev.minos.kv.internal.support.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A durable copy of Ratis' list of members, which is the only record of them once the log is compacted. If Ratis cannot
+ * write its file, it continues, and leaves the file empty or outdated. The next start repairs it from the copy. A node
+ * that cannot write the copy must exit, so the copy lacks at most a change that was not applied. Any thread.
+ */
+public final class MembersCopy {
+    private static final Logger log = LoggerFactory.getLogger(MembersCopy.class);
+    private static final String ORIGINAL = "raft-meta.conf";
+    private static final String COPY = "members";
+
+    /** The copy of a group that has not stored any members yet. */
+    private static final LogEntryProto NONE = LogEntryProto.newBuilder()
+            .setIndex(-1)
+            .setConfigurationEntry(RaftConfigurationProto.getDefaultInstance())
+            .build();
+
+    private final Path current;
+    private @Nullable RaftConfigurationProto stored;
+
+    private MembersCopy(Path current) {
+        this.current = current;
+    }
+
+    /** @param current the directory of the log, after {@link #repair} */
+    public static MembersCopy open(Path current) throws IOException {
+        MembersCopy copy = new MembersCopy(current);
+        LogEntryProto earlier = read(current.resolve(COPY));
+        copy.stored = earlier == null ? null : earlier.getConfigurationEntry();
+        LogEntryProto original = Objects.requireNonNullElse(read(current.resolve(ORIGINAL)), NONE);
+        copy.update(original.getTerm(), original.getIndex(), original.getConfigurationEntry());
+        return copy;
+    }
+
+    /** Every new leader logs the members again, which needs no write here. */
+    public synchronized void update(long term, long index, RaftConfigurationProto members) throws IOException {
+        if (!members.equals(stored)) {
+            LogEntryProto entry = LogEntryProto.newBuilder()
+                    .setTerm(term)
+                    .setIndex(index)
+                    .setConfigurationEntry(members)
+                    .build();
+            DurableFiles.replace(current.resolve(COPY), COPY + ".tmp", entry.toByteArray());
+            stored = members;
+        }
+    }
+
+    /**
+     * Runs before Ratis opens the directory. It would ignore a file that it cannot read, and use the members of the
+     * command line. The original may be newer than the copy, which builds before 0.6.0 do not update.
+     */
+    static void repair(Path current) throws IOException {
+        Path file = current.resolve(ORIGINAL);
+        LogEntryProto original = read(file);
+        LogEntryProto copy = read(current.resolve(COPY));
+        if (copy == null) {
+            if (original == null && Files.exists(file)) {
+                throw new IOException("the list of members in " + file + " cannot be read");
+            }
+        } else if (original == null && copy.equals(NONE)) {
+            Files.deleteIfExists(file);
+        } else if (original == null || original.getIndex() < copy.getIndex()) {
+            DurableFiles.replace(file, ORIGINAL + ".tmp", copy.toByteArray());
+            log.warn("the list of members in {} was damaged or outdated, and is restored from its copy", file);
+        }
+    }
+
+    /** Returns null if the file is missing or damaged. */
+    private static @Nullable LogEntryProto read(Path file) throws IOException {
+        try {
+            LogEntryProto entry = LogEntryProto.parseFrom(Files.readAllBytes(file));
+            return entry.hasConfigurationEntry() ? entry : null;
+        } catch (NoSuchFileException | InvalidProtocolBufferException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.minos.kv.raft.internal.storage;
+
+import dev.minos.kv.internal.support.DurableFiles;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+
+/**
+ * Stores the term and the vote in Ratis' file and format. Ratis itself renames the new file over the old one even if it
+ * could not write it, and does not sync the directory. Either can lose a vote. Any thread.
+ */
+public final class VoteFile implements RaftStorageMetadataFile {
+    static final String NAME = "raft-meta";
+
+    private final Path file;
+    private volatile RaftStorageMetadata stored;
+
+    private VoteFile(Path file, RaftStorageMetadata stored) {
+        this.file = file;
+        this.stored = stored;
+    }
+
+    /** Replaces Ratis' writer, before the group starts. */
+    public static void install(RaftStorage storage) throws IOException {
+        Path current = storage.getStorageDir().getCurrentDir().toPath();
+        // The previous process may have ended between the rename and the sync.
+        DurableFiles.sync(current);
+        try {
+            @SuppressWarnings("unchecked") // Ratis reads it only through this interface
+            var writer = (AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref");
+            writer.set(new VoteFile(
+                    current.resolve(NAME), storage.getMetadataFile().getMetadata()));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Ratis has no RaftStorageImpl.metaFile.ref", e);
+        }
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
+    }
+
+    /**
+     * Deletes the empty file that a failed write leaves while Ratis formats the directory. A group that has started, and
+     * so may have voted, has other files too.
+     */
+    static void discardIfNeverUsed(Path group) throws IOException {
+        Path file = group.resolve("current").resolve(NAME);
+        if (!Files.exists(file) || Files.size(file) > 0) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(group)) {
+            List<Path> files = all.filter(one -> Files.isRegularFile(one) && !one.endsWith("in_use.lock"))
+                    .toList();
+            if (files.equals(List.of(file))) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    @Override
+    public RaftStorageMetadata getMetadata() {
+        return stored;
+    }
+
+    @Override
+    public synchronized void persist(RaftStorageMetadata vote) throws IOException {
+        if (!vote.equals(stored)) {
+            Properties properties = new Properties();
+            properties.setProperty("term", Long.toString(vote.getTerm()));
+            properties.setProperty("votedFor", vote.getVotedFor().toString());
+            DurableFiles.replace(file, NAME + ".tmp", properties);
+            stored = vote;
+        }
+    }
+}

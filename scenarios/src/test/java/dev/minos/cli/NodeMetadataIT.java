@@ -1,0 +1,46 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.testing.TakesLong;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The election after a restart stores a vote and the members. A run is unknown if its trigger never fires. */
+final class NodeMetadataIT {
+    @ParameterizedTest
+    @TakesLong
+    @ValueSource(
+            strings = {
+                "write raft/N/current/raft-meta.tmp",
+                "fsync raft/N/current following rename raft/N/current/raft-meta",
+                // The first file is written when the log is replayed.
+                "write raft/N/current/raft-meta.conf.tmp in file 2 since restart"
+            })
+    void aNodeRestartsAfterOneFailedCall(String call, @TempDir Path directory) throws Exception {
+        assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
+        Path scenario = Files.writeString(directory.resolve("error.yaml"), """
+                name: error
+                description: One failed call, and then a kill.
+                nodes: 1
+                workload: {keys: 3, clients: [{count: 2, rate: 50, mix: {write: 1, consistent-read: 1}}]}
+                warm-up: 1s
+                writeback: true
+                plan:
+                  - '0s +1ms on write 20 within 30s: kill all'
+                  - 'with 0s +2s on file %s within 60s: disk-error it once'
+                  - 'instead 1s +1ms kill all'
+                quiet: 1s
+                expect: {consistent: linearizable}
+                """.formatted(call));
+        try (CommandProcess run =
+                CommandProcess.start(directory, "run", "" + scenario, "--out", "" + directory.resolve("runs"))) {
+            assertEquals(0, run.exitCode(), run.output());
+        }
+    }
+}
