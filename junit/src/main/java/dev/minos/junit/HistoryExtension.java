@@ -53,7 +53,7 @@ public final class HistoryExtension implements ParameterResolver, AfterTestExecu
     @Override
     public void afterEach(ExtensionContext context) {
         HistoryRecorder recorder = context.getStore(NAMESPACE).get(RECORDER, HistoryRecorder.class);
-        if (recorder != null && recorder.history().size() > 0) {
+        if (recorder != null && recorder.isUsed()) {
             afterTestExecution(context);
         }
     }

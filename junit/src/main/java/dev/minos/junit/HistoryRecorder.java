@@ -198,6 +198,11 @@ public final class HistoryRecorder {
         return events.snapshot();
     }
 
+    /** Whether any operation has been attempted. */
+    synchronized boolean isUsed() {
+        return processes > 0;
+    }
+
     /** Whether the verdict has been requested. */
     synchronized boolean isJudged() {
         return judged;

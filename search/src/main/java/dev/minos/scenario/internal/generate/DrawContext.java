@@ -98,15 +98,12 @@ public record DrawContext(
 
     /** Returns whether the store holds elections, so that faults around them deserve much of the time. */
     public boolean elects() {
-        return repertoire.failsOver()
-                && repertoire.reportsLeader()
-                && repertoire.sizes().get(0) > 1;
+        return repertoire.failsOver() && repertoire.reportsLeader() && repertoire.isReplicated();
     }
 
     /** A node should take writes this long after its start. */
     public long serving() {
-        return profile.restart()
-                + (repertoire.reportsLeader() && repertoire.sizes().get(0) > 1 ? profile.election() : 0);
+        return profile.restart() + (repertoire.reportsLeader() && repertoire.isReplicated() ? profile.election() : 0);
     }
 
     /** A step begins after a pause, once the store has taken writes again for so long. */

@@ -61,6 +61,11 @@ public record Repertoire(
         return new Repertoire(workloads, faults, events, SIZES, SETTINGS, true, false, Promises.DEFAULT);
     }
 
+    /** Returns whether the store usually has several nodes. */
+    public boolean isReplicated() {
+        return sizes.get(0) > 1;
+    }
+
     /** @param nodes 0 for any number */
     public Repertoire forCluster(int nodes, boolean hasLeader) {
         List<Integer> allowed = nodes == 0 ? sizes : List.of(nodes);

@@ -106,7 +106,7 @@ public final class CrashPoints implements Strategy {
                 && context.repertoire().events().contains(Trigger.Event.FILE)
                 && !CrashPlan.crashes(context, rules.promises()).isEmpty();
         double ofClusters = context.elects() ? Share.CRASH_POINTS_BESIDE_CHAINS : Share.CRASH_POINTS;
-        double usual = context.repertoire().sizes().get(0) > 1 ? ofClusters : Share.CRASH_POINTS_OF_ONE_NODE;
+        double usual = context.repertoire().isReplicated() ? ofClusters : Share.CRASH_POINTS_OF_ONE_NODE;
         boolean isNew = !hasVisitedCluster && !context.isSingleNode();
         double novelty = isNew ? 2 : hasMore(context) ? 1 : Decay.HALF;
         return canRun ? usual * novelty * context.profile().crashYield() : 0;

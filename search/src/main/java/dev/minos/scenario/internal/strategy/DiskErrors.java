@@ -78,7 +78,7 @@ public final class DiskErrors implements Strategy {
     public double share(DrawContext context) {
         double ofClusters = context.elects() ? Share.DISK_ERRORS_BESIDE_CHAINS : Share.DISK_ERRORS;
         double ofOneNode = hasRun ? Share.DISK_ERRORS_OF_ONE_NODE : Share.DISK_ERRORS_UNTRIED;
-        double usual = context.repertoire().sizes().get(0) > 1 ? ofClusters : ofOneNode;
+        double usual = context.repertoire().isReplicated() ? ofClusters : ofOneNode;
         return errors(context).isEmpty() || context.suddenCrashes().isEmpty()
                 ? 0
                 : usual * context.profile().crashYield();

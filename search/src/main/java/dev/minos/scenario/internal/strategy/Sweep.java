@@ -169,7 +169,7 @@ public final class Sweep implements Strategy {
         boolean isEarly = known == null || due(known).filter(known::isOpen).anyMatch(this::goesAhead);
         double ofClusters = isEarly ? Share.SWEEP_UNTRIED_BESIDE_CLUSTERS : Share.SWEEP_BESIDE_CLUSTERS;
         double ofOneNode = isEarly ? Share.SWEEP_UNTRIED : Share.SWEEP;
-        double usual = repertoire.sizes().get(0) > 1 ? ofClusters : ofOneNode;
+        double usual = repertoire.isReplicated() ? ofClusters : ofOneNode;
         boolean canRun = new CrashPoints(rules).share(context) > 0 && !hasEnded();
         return canRun ? usual * context.profile().crashYield() : 0;
     }
