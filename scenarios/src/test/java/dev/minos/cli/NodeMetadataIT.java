@@ -26,7 +26,7 @@ final class NodeMetadataIT {
         assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
         Path scenario = Files.writeString(directory.resolve("error.yaml"), """
                 name: error
-                description: One failed call, and then a kill.
+                description: One failed call, and then a restart.
                 nodes: 1
                 workload: {keys: 3, clients: [{count: 2, rate: 50, mix: {write: 1, consistent-read: 1}}]}
                 warm-up: 1s
@@ -34,7 +34,7 @@ final class NodeMetadataIT {
                 plan:
                   - '0s +1ms on write 20 within 30s: kill all'
                   - 'with 0s +2s on file %s within 60s: disk-error it once'
-                  - 'instead 1s +1ms kill all'
+                  - 'instead 1s +1ms restart all'
                 quiet: 1s
                 expect: {consistent: linearizable}
                 """.formatted(call));

@@ -2,7 +2,7 @@ package dev.minos.kv.internal.support;
 
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.channels.FileChannel;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +29,9 @@ public final class DurableFiles {
         sync(file.toAbsolutePath().resolveSibling("."));
     }
 
+    /** Ratis interrupts its threads when a role ends. Unlike a {@code FileChannel}, this channel does not fail then. */
     public static void sync(Path fileOrDirectory) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
+        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -124,7 +124,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             Path home = storage.getStorageDir().getRoot().toPath();
             liveDirectory = home.resolve("live");
             mark = AppliedMark.open(home);
-            VoteFile.install(storage);
+            VoteFile.install(storage, fatal);
             membersCopy =
                     MembersCopy.open(storage.getStorageDir().getCurrentDir().toPath());
             startFrom(checkpoints.open(storage, liveDirectory));

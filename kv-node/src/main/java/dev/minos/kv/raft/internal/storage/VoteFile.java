@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -21,15 +22,21 @@ public final class VoteFile implements RaftStorageMetadataFile {
     static final String NAME = "raft-meta";
 
     private final Path file;
+    private final Consumer<String> fatal;
     private volatile RaftStorageMetadata stored;
 
-    private VoteFile(Path file, RaftStorageMetadata stored) {
+    private VoteFile(Path file, RaftStorageMetadata stored, Consumer<String> fatal) {
         this.file = file;
         this.stored = stored;
+        this.fatal = fatal;
     }
 
-    /** Replaces Ratis' writer, before the group starts. */
-    public static void install(RaftStorage storage) throws IOException {
+    /**
+     * Replaces Ratis' writer, before the group starts.
+     *
+     * @param fatal told if a write fails. Ratis would not retry it, and would accept entries in a term that a restart forgets
+     */
+    public static void install(RaftStorage storage, Consumer<String> fatal) throws IOException {
         Path current = storage.getStorageDir().getCurrentDir().toPath();
         // The previous process may have ended between the rename and the sync.
         DurableFiles.sync(current);
@@ -37,7 +44,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
             @SuppressWarnings("unchecked") // Ratis reads it only through this interface
             var writer = (AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref");
             writer.set(new VoteFile(
-                    current.resolve(NAME), storage.getMetadataFile().getMetadata()));
+                    current.resolve(NAME), storage.getMetadataFile().getMetadata(), fatal));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this release of Ratis has no RaftStorageImpl.metaFile.ref", e);
         }
@@ -78,7 +85,13 @@ public final class VoteFile implements RaftStorageMetadataFile {
             Properties properties = new Properties();
             properties.setProperty("term", Long.toString(vote.getTerm()));
             properties.setProperty("votedFor", vote.getVotedFor().toString());
-            DurableFiles.replace(file, NAME + ".tmp", properties);
+            try {
+                DurableFiles.replace(file, NAME + ".tmp", properties);
+            } catch (IOException e) {
+                fatal.accept("this member's vote in term " + vote.getTerm() + " cannot be written to the disk: "
+                        + e.getMessage());
+                throw e;
+            }
             stored = vote;
         }
     }

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after three things that Ratis does not.
+ * Looks after two things that Ratis does not.
  *
  * <p>A connection over which packets were dropped for a while stays silent for about as long again after the link
  * healed, because TCP backs off; Ratis keeps waiting on it. Connections that have been silent for two seconds are
@@ -28,15 +28,10 @@ import org.slf4j.LoggerFactory;
  * <p>A division that has closed (removed from the group, or broken) still calls itself leader, and its process lives
  * on; here the process is told to end, with a good conscience where the log says that it was removed. Where there are several groups a member is removed from one after the other, so
  * the process is given a moment in which the other groups can let it go.
- *
- * <p>Who once could not write its vote to the disk never stands for election again, and keeps others from being elected. Such
- * a process ends, too: it is well again when it starts.
  */
 public final class Watchdog extends Chore {
     private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
-    /** So often in a row a term may be seen that is not on the disk yet. */
-    private static final int MOST_UNWRITTEN = 60;
 
     private static final long FAREWELL_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** Ratis reports a leader's order to shut down only after it has closed the division. */
@@ -48,7 +43,7 @@ public final class Watchdog extends Chore {
     private final Ending ending;
     private final Map<RaftPeerId, Long> lastResetNanos = new HashMap<>();
     private final Map<KvGroup, Long> leaderSeenNanos = new HashMap<>();
-    private final Map<KvGroup, Integer> unwritten = new HashMap<>();
+
     private long firstClosedNanos;
     private boolean closed;
 
@@ -100,7 +95,6 @@ public final class Watchdog extends Chore {
 
     private void look(KvGroup group, long now) {
         DivisionInfo info = group.division().getInfo();
-        lookAtTerm(group, info);
         if (info.isLeader()) {
             leaderSeenNanos.put(group, now);
             resetSilentFollowers(info, now);
@@ -110,26 +104,6 @@ public final class Watchdog extends Chore {
             for (RaftPeer peer : group.division().getRaftConf().getCurrentPeers()) {
                 reset(peer.getId(), now);
             }
-        }
-    }
-
-    private void lookAtTerm(KvGroup group, DivisionInfo info) {
-        if (info.getCurrentTerm() <= writtenTerm(group)) {
-            unwritten.remove(group);
-        } else if (unwritten.merge(group, 1, Integer::sum) > MOST_UNWRITTEN) {
-            ending.broken("this member's vote in term " + info.getCurrentTerm() + " cannot be written to the disk");
-        }
-    }
-
-    private static long writtenTerm(KvGroup group) {
-        try {
-            return group.division()
-                    .getRaftStorage()
-                    .getMetadataFile()
-                    .getMetadata()
-                    .getTerm();
-        } catch (IOException e) {
-            return -1;
         }
     }
 
