@@ -17,7 +17,7 @@ final class NodeMetadataIT {
     @TakesLong
     @ValueSource(
             strings = {
-                "write raft/N/current/raft-meta.tmp",
+                "write raft/N/current/raft-meta.new",
                 "fsync raft/N/current following rename raft/N/current/raft-meta",
                 // The first file is written when the log is replayed.
                 "write raft/N/current/raft-meta.conf.tmp in file 2 since restart"

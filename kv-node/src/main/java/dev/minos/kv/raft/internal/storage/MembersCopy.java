@@ -15,13 +15,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A durable copy of Ratis' list of members, which is the only record of them once the log is compacted. If Ratis cannot
- * write its file, it continues, and leaves the file empty or outdated. The next start repairs it from the copy. A node
+ * write its file, it continues, and leaves the file empty or outdated. The file is then repaired from the copy. A node
  * that cannot write the copy must exit, so the copy lacks at most a change that was not applied. Any thread.
  */
 public final class MembersCopy {
     private static final Logger log = LoggerFactory.getLogger(MembersCopy.class);
     private static final String ORIGINAL = "raft-meta.conf";
-    private static final String COPY = "members";
+    private static final String DRAFT = "members.new";
+
+    /**
+     * Ratis deletes a file of this name whenever it opens the directory. So a build before 0.6.0, which does not update the
+     * copy, cannot leave an outdated one.
+     */
+    private static final String COPY = "raft-meta.tmp";
 
     /** The copy of a group that has not stored any members yet. */
     private static final LogEntryProto NONE = LogEntryProto.newBuilder()
@@ -39,14 +45,13 @@ public final class MembersCopy {
     /** @param current the directory of the log, after {@link #repair} */
     public static MembersCopy open(Path current) throws IOException {
         MembersCopy copy = new MembersCopy(current);
-        LogEntryProto earlier = read(current.resolve(COPY));
-        copy.stored = earlier == null ? null : earlier.getConfigurationEntry();
+
         LogEntryProto original = Objects.requireNonNullElse(read(current.resolve(ORIGINAL)), NONE);
         copy.update(original.getTerm(), original.getIndex(), original.getConfigurationEntry());
         return copy;
     }
 
-    /** Every new leader logs the members again, which needs no write here. */
+    /** Follows each of Ratis' writes. Every new leader logs the same members again, which needs no new copy. */
     public synchronized void update(long term, long index, RaftConfigurationProto members) throws IOException {
         if (!members.equals(stored)) {
             LogEntryProto entry = LogEntryProto.newBuilder()
@@ -54,14 +59,15 @@ public final class MembersCopy {
                     .setIndex(index)
                     .setConfigurationEntry(members)
                     .build();
-            DurableFiles.replace(current.resolve(COPY), COPY + ".tmp", entry.toByteArray());
+            DurableFiles.replace(current.resolve(COPY), DRAFT, entry.toByteArray());
             stored = members;
         }
+        repair(current);
     }
 
     /**
-     * Runs before Ratis opens the directory. It would ignore a file that it cannot read, and use the members of the
-     * command line. The original may be newer than the copy, which builds before 0.6.0 do not update.
+     * Must also run before Ratis opens the directory. Ratis would ignore a file that it cannot read, and use the members of
+     * the command line.
      */
     static void repair(Path current) throws IOException {
         Path file = current.resolve(ORIGINAL);
@@ -73,10 +79,15 @@ public final class MembersCopy {
             }
         } else if (original == null && copy.equals(NONE)) {
             Files.deleteIfExists(file);
-        } else if (original == null || original.getIndex() < copy.getIndex()) {
-            DurableFiles.replace(file, ORIGINAL + ".tmp", copy.toByteArray());
+        } else if (original == null || isOutdated(original, copy)) {
+            DurableFiles.replace(file, DRAFT, copy.toByteArray());
             log.warn("the list of members in {} was damaged or outdated, and is restored from its copy", file);
         }
+    }
+
+    private static boolean isOutdated(LogEntryProto original, LogEntryProto copy) {
+        return original.getIndex() < copy.getIndex()
+                && !original.getConfigurationEntry().equals(copy.getConfigurationEntry());
     }
 
     /** Returns null if the file is missing or damaged. */

@@ -86,7 +86,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
             properties.setProperty("term", Long.toString(vote.getTerm()));
             properties.setProperty("votedFor", vote.getVotedFor().toString());
             try {
-                DurableFiles.replace(file, NAME + ".tmp", properties);
+                DurableFiles.replace(file, NAME + ".new", properties);
             } catch (IOException e) {
                 fatal.accept("this member's vote in term " + vote.getTerm() + " cannot be written to the disk: "
                         + e.getMessage());

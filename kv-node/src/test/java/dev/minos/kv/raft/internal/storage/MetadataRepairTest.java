@@ -54,6 +54,7 @@ final class MetadataRepairTest {
     @Test
     void membersThatAreMissingCutOrOutdatedAreRestored() throws IOException {
         MembersCopy.open(current).update(1, NEW.getIndex(), NEW.getConfigurationEntry());
+        Files.deleteIfExists(original);
         assertEquals(NEW, afterARestart());
         for (int length = 0; length < NEW.getSerializedSize(); length++) {
             Files.write(original, Arrays.copyOf(NEW.toByteArray(), length));
@@ -74,6 +75,27 @@ final class MetadataRepairTest {
     }
 
     @Test
+    void aCopyIsNotTrustedOnceAnOlderBuildHasRun() throws IOException {
+        Files.writeString(current.resolve("raft-meta"), "term=1\nvotedFor=\n");
+        Files.write(original, OLD.toByteArray());
+        MembersCopy.open(current);
+        VoteFileTest.openWithRatis(group).close();
+        Files.write(original, new byte[0]);
+        assertThrows(IOException.class, () -> LogCheck.run(group));
+    }
+
+    @Test
+    void aRunningNodeRepairsTheOriginalForOlderBuilds() throws IOException {
+        Files.write(original, OLD.toByteArray());
+        MembersCopy copy = MembersCopy.open(current);
+        Files.write(original, new byte[0]);
+        copy.update(2, 5, OLD.getConfigurationEntry());
+        assertEquals(OLD, LogEntryProto.parseFrom(Files.readAllBytes(original)));
+        copy.update(1, NEW.getIndex(), NEW.getConfigurationEntry());
+        assertEquals(NEW, LogEntryProto.parseFrom(Files.readAllBytes(original)));
+    }
+
+    @Test
     void aFirstListThatCouldNotBeWrittenIsDiscarded() throws IOException {
         MembersCopy.open(current);
         Files.write(original, new byte[0]);
@@ -84,10 +106,10 @@ final class MetadataRepairTest {
     @Test
     void aDamagedCopyIsRefusedOnlyWithoutAnOriginal() throws IOException {
         Files.write(original, OLD.toByteArray());
-        Files.write(current.resolve("members"), new byte[0]);
+        Files.write(current.resolve("raft-meta.tmp"), new byte[0]);
         assertEquals(OLD, afterARestart());
         Files.write(original, new byte[0]);
-        Files.write(current.resolve("members"), new byte[0]);
+        Files.write(current.resolve("raft-meta.tmp"), new byte[0]);
         assertThrows(IOException.class, () -> LogCheck.run(group));
     }
 

@@ -24,13 +24,18 @@ final class VoteFileTest {
     @TempDir
     Path group;
 
-    private RaftStorage open() throws IOException {
+    static RaftStorage openWithRatis(Path group) throws IOException {
         RaftStorage storage = RaftStorage.newBuilder()
                 .setDirectory(group.toFile())
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStorageFreeSpaceMin(SizeInBytes.ZERO)
                 .build();
         storage.initialize();
+        return storage;
+    }
+
+    private RaftStorage open() throws IOException {
+        RaftStorage storage = openWithRatis(group);
         VoteFile.install(storage, fatal::add);
         return storage;
     }
@@ -45,7 +50,7 @@ final class VoteFileTest {
     void aTermThatCannotBeStoredIsFatalAndKeepsTheEarlierVote() throws IOException {
         try (RaftStorage storage = open()) {
             storage.getMetadataFile().persist(VOTE);
-            Files.createDirectory(group.resolve("current/raft-meta.tmp"));
+            Files.createDirectory(group.resolve("current/raft-meta.new"));
             RaftStorageMetadata next = RaftStorageMetadata.valueOf(8, null);
             assertThrows(IOException.class, () -> storage.getMetadataFile().persist(next));
         }
