@@ -10,6 +10,7 @@ import fcntl
 import mmap
 import os
 import random
+import re
 import struct
 import subprocess
 import sys
@@ -38,10 +39,13 @@ class Ext4:
         self.path = '/proc/%d/fd/%d' % (os.getpid(), self.image)
         os.ftruncate(self.image, self.BYTES)
         subprocess.check_output(['mkfs.ext4', '-qF', '-b4096', '-m0', '-Elazy_itable_init=0', self.path])
+        # Only the blocks behind the journal fail, because a commit that failed would make the file system read-only.
+        layout = subprocess.run(['dumpe2fs', self.path], capture_output=True, text=True, check=True).stdout
+        self.metadata_bytes = PAGE * int(re.findall(r'Free blocks: (\d+)-\d+$', layout, re.MULTILINE)[0])
         self.mount()
 
     def mount(self):
-        # A periodic commit on the failing device would abort the journal.
+        # A periodic commit would write data at a time that the rules do not know.
         subprocess.check_call(['mount', '--no-canonicalize', '-text4', '-oloop,commit=600', self.path, directory])
         self.device = subprocess.check_output(['findmnt', '-noSOURCE', directory]).strip()
 
@@ -56,7 +60,7 @@ class Ext4:
 
     def impose(self, fault):
         if fault != 'disk-full':
-            self.limit(PAGE)
+            self.limit(self.metadata_bytes)
             return
         with open(directory + '/filler', 'ab', buffering=0) as filler:
             for length in 64 * PAGE, PAGE, PAGE:

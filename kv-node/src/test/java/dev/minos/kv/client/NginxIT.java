@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class NginxIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String CONFIGURATION = """
+            # Some builds default to a group that Debian lacks. Without root, this line is ignored.
+            user root;
             daemon off; master_process off; pid pid; error_log stderr;
             events {}
             http {
