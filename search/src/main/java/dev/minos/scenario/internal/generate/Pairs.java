@@ -86,8 +86,11 @@ public final class Pairs {
         boolean isDue = isForAll ? all.stream().anyMatch(name -> need.applyAsInt(name) > 0) : !unmet.isEmpty();
         TrafficProfile traffic = draft.traffic();
         double rarity = Math.max(Decay.STRONG, Decay.SLIGHT * context.profile().ease());
+        // The next episode with a crash point may be minutes away.
+        boolean owesCrashPoint = families.contains(CRASH_POINT) && !unmet.isEmpty();
         // One client, or an idle store, means nothing beside other workloads.
-        boolean variesClients = new ClientChoices(context, draft).isFree()
+        boolean variesClients = !owesCrashPoint
+                && new ClientChoices(context, draft).isFree()
                 && (draft.steps().isEmpty() || !choices.either("usual clients", Decay.CLEAR));
         boolean needsAllTime = traffic.saturates() || traffic == TrafficProfile.TRICKLING || variesClients;
         if (needsAllTime || (!isDue && !choices.either("together in " + traffic, rarity))) {
