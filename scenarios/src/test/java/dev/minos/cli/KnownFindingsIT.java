@@ -26,7 +26,7 @@ final class KnownFindingsIT {
             from http.server import BaseHTTPRequestHandler
             values = {}
             def panic(*_):
-                print("panic: closed twice", flush=True)
+                print("panic: the journal was closed twice", flush=True)
                 os._exit(2)
             signal.signal(signal.SIGCONT, lambda *_: values.clear())
             signal.signal(signal.SIGTERM, panic)
