@@ -12,6 +12,7 @@ import dev.minos.kv.internal.startup.AddressChange;
 import dev.minos.kv.internal.startup.ClusterAdmission;
 import dev.minos.kv.internal.startup.DataDirectory;
 import dev.minos.kv.internal.startup.ExitCode;
+import dev.minos.kv.internal.startup.FullDisk;
 import dev.minos.kv.internal.startup.Introduction;
 import dev.minos.kv.internal.startup.Joining;
 import dev.minos.kv.raft.Ending;
@@ -80,7 +81,9 @@ public final class KvNode implements AutoCloseable {
         try {
             data = DataDirectory.open(config.data(), self.id(), config.groups());
         } catch (DataDirectory.UnusableException e) {
-            throw new StartException(ExitCode.DATA, text(e), e);
+            throw FullDisk.explains(text(e), config.data())
+                    ? ofFullDisk(config, e)
+                    : new StartException(ExitCode.DATA, text(e), e);
         }
         AtomicInteger number = new AtomicInteger();
         ExecutorService executor = Executors.newFixedThreadPool(4, task -> {
@@ -266,6 +269,9 @@ public final class KvNode implements AutoCloseable {
 
         /** The cause of a failed start. */
         StartException blame(NodeConfig config, Exception failure) {
+            if (FullDisk.explains(text(failure), config.data())) {
+                return ofFullDisk(config, failure);
+            }
             if (http == null || raft != null || isTakenAddress(failure)) {
                 return new StartException(ExitCode.UNAVAILABLE, text(failure), failure);
             }
@@ -274,8 +280,7 @@ public final class KvNode implements AutoCloseable {
                         "too little direct memory: each Raft group needs 8 MiB, so raise -XX:MaxDirectMemorySize";
                 return new StartException(ExitCode.BROKEN, advice + " in MINOS_JAVA_OPTS. " + text(failure), failure);
             }
-            // Of a full disk, or a library that the machine does not load, the data is not to blame.
-            if (text(failure).matches("(?s).*(No space left on device|library cannot be loaded).*")) {
+            if (text(failure).contains("library cannot be loaded")) {
                 return new StartException(ExitCode.BROKEN, text(failure), failure);
             }
             return new StartException(
@@ -290,6 +295,10 @@ public final class KvNode implements AutoCloseable {
                 throw failed;
             }
         }
+    }
+
+    private static StartException ofFullDisk(NodeConfig config, Exception failure) {
+        return new StartException(ExitCode.BROKEN, FullDisk.withSpaceLeft(text(failure), config.data()), failure);
     }
 
     private static boolean isTakenAddress(@Nullable Throwable failure) {

@@ -18,6 +18,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What survives an outage, a full disk and a large delete. */
 final class OutageIT {
@@ -99,6 +101,27 @@ final class OutageIT {
             assertTrue(cluster.log("n1").contains("of space left"), cluster.log("n1"));
         } finally {
             run("umount", "--lazy", directory.resolve("n1").toString());
+        }
+    }
+
+    /** Each amount of space lets another write fail. Exit code 65 would tell systemd and the operator that the data is lost. */
+    @ParameterizedTest
+    @TakesLong
+    @ValueSource(ints = {0, 4, 8, 12, 16})
+    void aFirstStartOnAFullDiskSaysSoAndWorksOnceThereIsRoom(int freeKibibytes) throws Exception {
+        assumeTrue(
+                run("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", directory.toString()), "needs to mount a tmpfs");
+        try (TestCluster cluster = TestCluster.prepare(directory, 1)) {
+            int usable = (int) Files.getFileStore(directory).getUsableSpace();
+            Path ballast = Files.write(directory.resolve("ballast"), new byte[usable - (freeKibibytes << 10)]);
+            cluster.launch("n1");
+            assertEquals(70, cluster.awaitExit("n1"), () -> cluster.output("n1"));
+            assertTrue(cluster.output("n1").contains("of space left"), cluster.output("n1"));
+
+            Files.delete(ballast);
+            cluster.start().put("k", "1");
+        } finally {
+            run("umount", "--lazy", directory.toString());
         }
     }
 

@@ -19,9 +19,6 @@ public final class NodeProcess implements Ending {
      */
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(4);
 
-    /** A failed write can leave this much free, because RocksDB deletes its unfinished file. */
-    private static final long LOW_SPACE_BYTES = 128L << 20;
-
     private final Path data;
     private volatile boolean stopping;
     /** The exit code when stopping takes too long. */
@@ -70,16 +67,8 @@ public final class NodeProcess implements Ending {
         if (stopping) {
             return;
         }
-        log().atError().addKeyValue("reason", why + lowSpace()).log("this node stops");
+        log().atError().addKeyValue("reason", FullDisk.withSpaceLeft(why, data)).log("this node stops");
         Runtime.getRuntime().halt(ExitCode.BROKEN.number());
-    }
-
-    /** Ratis often reports only a consequence of a full disk, such as a closed log. */
-    private String lowSpace() {
-        long free = data.toFile().getUsableSpace();
-        return free < LOW_SPACE_BYTES && data.toFile().getTotalSpace() > 0
-                ? "; the disk of " + data + " has only " + (free >> 10) + " KiB of space left"
-                : "";
     }
 
     /** Stops cleanly, with the exit code that tells a supervisor not to restart it. */
