@@ -4,6 +4,7 @@ import dev.minos.kv.internal.backup.BackupReader;
 import dev.minos.kv.internal.backup.BackupWriter;
 import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
+import dev.minos.kv.raft.internal.storage.VoteFile;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.StoreDump;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.FileUtils;
 
 /** A snapshot of each group's store, for a backup; and its restoration into Ratis' directories. One thread. */
@@ -88,8 +90,8 @@ public final class GroupBackups implements AutoCloseable {
 
             // Without this file Ratis formats the directory, and terms must not fall below the snapshot's.
             Path current = Files.createDirectories(group.resolve("current"));
-            Path vote = Files.writeString(current.resolve("raft-meta"), "term=" + position.term() + "\nvotedFor=\n");
-            for (Path written : List.of(vote, current, snapshots, group, raft)) {
+            VoteFile.write(current, RaftStorageMetadata.valueOf(position.term(), null));
+            for (Path written : List.of(snapshots, group, raft)) {
                 DurableFiles.sync(written);
             }
         }

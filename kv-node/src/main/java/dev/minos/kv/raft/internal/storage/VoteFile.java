@@ -21,12 +21,12 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 public final class VoteFile implements RaftStorageMetadataFile {
     static final String NAME = "raft-meta";
 
-    private final Path file;
+    private final Path current;
     private final Consumer<String> fatal;
     private volatile RaftStorageMetadata stored;
 
-    private VoteFile(Path file, RaftStorageMetadata stored, Consumer<String> fatal) {
-        this.file = file;
+    private VoteFile(Path current, RaftStorageMetadata stored, Consumer<String> fatal) {
+        this.current = current;
         this.stored = stored;
         this.fatal = fatal;
     }
@@ -43,11 +43,18 @@ public final class VoteFile implements RaftStorageMetadataFile {
         try {
             @SuppressWarnings("unchecked") // Ratis reads it only through this interface
             var writer = (AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref");
-            writer.set(new VoteFile(
-                    current.resolve(NAME), storage.getMetadataFile().getMetadata(), fatal));
+            writer.set(new VoteFile(current, storage.getMetadataFile().getMetadata(), fatal));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this release of Ratis has no RaftStorageImpl.metaFile.ref", e);
         }
+    }
+
+    /** @param current the directory of the log */
+    public static void write(Path current, RaftStorageMetadata vote) throws IOException {
+        Properties properties = new Properties();
+        properties.setProperty("term", Long.toString(vote.getTerm()));
+        properties.setProperty("votedFor", vote.getVotedFor().toString());
+        DurableFiles.replace(current.resolve(NAME), NAME + ".new", properties);
     }
 
     private static Object field(Object owner, String name) throws ReflectiveOperationException {
@@ -82,11 +89,8 @@ public final class VoteFile implements RaftStorageMetadataFile {
     @Override
     public synchronized void persist(RaftStorageMetadata vote) throws IOException {
         if (!vote.equals(stored)) {
-            Properties properties = new Properties();
-            properties.setProperty("term", Long.toString(vote.getTerm()));
-            properties.setProperty("votedFor", vote.getVotedFor().toString());
             try {
-                DurableFiles.replace(file, NAME + ".new", properties);
+                write(current, vote);
             } catch (IOException e) {
                 fatal.accept("this member's vote in term " + vote.getTerm() + " cannot be written to the disk: "
                         + e.getMessage());
