@@ -2,6 +2,7 @@ package dev.minos.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
@@ -69,6 +70,23 @@ final class HistoryExtensionTest {
     void whatIsRecordedAfterEachTestIsJudgedToo() {
         Map<String, TestExecutionResult> results = Launched.of(WithAFinalRead.class);
         assertInstanceOf(AssertionFailedError.class, Launched.thrown(results, "lost"));
+    }
+
+    @ExtendWith(HistoryExtension.class)
+    static final class WithAnUnrecordableCleanUp {
+        @Test
+        void recordsNothing() {}
+
+        @AfterEach
+        void cleanUp(HistoryRecorder history) {
+            assertThrows(IllegalArgumentException.class, () -> history.write("k", new Object(), () -> null));
+        }
+    }
+
+    @Test
+    void anUnrecordableOperationAfterATestFailsItEvenIfItIsTheOnlyOne() {
+        Throwable thrown = Launched.thrown(Launched.of(WithAnUnrecordableCleanUp.class), "recordsNothing");
+        assertTrue(String.valueOf(thrown.getMessage()).contains("could not be recorded"), thrown::toString);
     }
 
     @Test

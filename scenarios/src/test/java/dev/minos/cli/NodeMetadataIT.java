@@ -7,6 +7,7 @@ import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,8 +24,7 @@ final class NodeMetadataIT {
                 "write raft/N/current/raft-meta.conf.tmp in file 2 since restart"
             })
     void aNodeRestartsAfterOneFailedCall(String call, @TempDir Path directory) throws Exception {
-        assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
-        Path scenario = Files.writeString(directory.resolve("error.yaml"), """
+        assertPasses(directory, """
                 name: error
                 description: One failed call, and then a restart.
                 nodes: 1
@@ -38,6 +38,30 @@ final class NodeMetadataIT {
                 quiet: 1s
                 expect: {consistent: linearizable}
                 """.formatted(call));
+    }
+
+    /** A vote takes two fsyncs. The run fails if the node exits, or does not serve again after the fault. */
+    @Test
+    @TakesLong
+    void aNodeOutlastsAVoteThatHangsForHalfAMinute(@TempDir Path directory) throws Exception {
+        assertPasses(directory, """
+                name: hang
+                description: The disk of a follower hangs during an election.
+                nodes: 3
+                workload: {keys: 3, clients: [{count: 3, rate: 30, mix: {write: 1, consistent-read: 1}}]}
+                warm-up: 2s
+                plan:
+                  - '0s +5s slow-fsync follower-1 16s'
+                  - 'with 100ms +1ms kill first-leader'
+                reach: failover
+                quiet: 1s
+                expect: {consistent: linearizable}
+                """);
+    }
+
+    private static void assertPasses(Path directory, String yaml) throws Exception {
+        assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
+        Path scenario = Files.writeString(directory.resolve("scenario.yaml"), yaml);
         try (CommandProcess run =
                 CommandProcess.start(directory, "run", "" + scenario, "--out", "" + directory.resolve("runs"))) {
             assertEquals(0, run.exitCode(), run.output());
