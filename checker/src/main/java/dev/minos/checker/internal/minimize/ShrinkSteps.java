@@ -4,6 +4,7 @@ import static dev.minos.checker.KeyHistory.DIFFERS;
 
 import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.order.RequiredValues;
+import java.util.function.IntPredicate;
 
 /**
  * Steps from a history to a smaller one that cannot turn a linearizable history into one that is not; so what is still
@@ -42,10 +43,18 @@ public final class ShrinkSteps {
                 negatives |= h.guard[op] == DIFFERS;
             }
         }
-        boolean[] needed = negatives ? new boolean[0] : RequiredValues.values(h, fates::present, fates::kept);
-        for (int op = 0; op < h.size; op++) {
-            boolean optional = fates.present(op) && !fates.kept(op);
-            if (optional && (h.invoked[op] > end || (!negatives && !needed[h.effect[op]]))) {
+        // The late ones go first, so that the values that only they expect do not count as needed.
+        int last = end;
+        dropOptional(fates, op -> h.invoked[op] > last);
+        if (!negatives) {
+            boolean[] needed = RequiredValues.values(h, fates::present, fates::kept);
+            dropOptional(fates, op -> !needed[h.effect[op]]);
+        }
+    }
+
+    private static void dropOptional(SubHistory fates, IntPredicate isUseless) {
+        for (int op = 0; op < fates.whole().size; op++) {
+            if (fates.present(op) && !fates.kept(op) && isUseless.test(op)) {
                 fates.drop(op);
             }
         }

@@ -118,6 +118,11 @@ final class EvidenceProperties {
         check("multi-register", new NearMisses("multi-register", random, 2, 50), 8, random);
     }
 
+    @Example
+    void aReadFromTheFutureIsShownWithoutWhatOnlyItsWriteNeeds() {
+        everyStatementIsTrueWhenValuesRepeat(-3255960212053662798L);
+    }
+
     /** Two writes, an append and two reads in random overlaps; the other generator seldom has two writes that are read. */
     @Property(tries = 300, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void theBlamedReadIsNeededAfterTwoWrites(@ForAll long seed) {

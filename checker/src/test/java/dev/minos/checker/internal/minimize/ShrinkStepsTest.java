@@ -53,6 +53,13 @@ final class ShrinkStepsTest {
     }
 
     @Test
+    void whatOnlyALateOperationNeedsGoesWithIt() {
+        SubHistory fates = all(write(2, 0, Update.NEVER), read(1, 1, 2), cas(2, 1, 3, Update.NEVER));
+        ShrinkSteps.dropUseless(fates);
+        assertEquals("-k-", letters(fates));
+    }
+
+    @Test
     void unansweredOperationsThatCannotMatterGo() {
         SubHistory unneeded = all(write(1, 0, 5), write(2, 1, Update.NEVER), read(1, 6, 7));
         ShrinkSteps.dropUseless(unneeded);
