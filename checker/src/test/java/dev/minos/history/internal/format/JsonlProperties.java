@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -31,13 +32,19 @@ class JsonlProperties {
         JsonLine slow = new JsonLine().parse(bytes, 0, bytes.length - 8);
         JsonLine fast = new JsonLine();
         if (!fast.scan(bytes, 0, bytes.length - 8)) {
-            assertTrue(text.matches(".*([.ä\\\\]|1e3|true|7890|\\[|.\\{| : ).*"), text);
+            boolean repeatsTheError = text.matches(".*\"error\".*\"error\".*");
+            assertTrue(repeatsTheError || text.matches(".*([.ä\\\\]|1e3|true|7890|\\[|.\\{| : ).*"), text);
             return;
         }
         for (int field = 0; field <= JsonLine.SECOND; field++) {
             assertEquals(slow.object(field), fast.object(field), text + " field " + field);
             assertEquals(slow.kind(field) == JsonLine.ABSENT, fast.kind(field) == JsonLine.ABSENT, text);
         }
+    }
+
+    @Example
+    void aRepeatedErrorIsNoPlainLine() throws IOException {
+        fastScannerAgreesWithJackson("{\"error\": 1, \"error\":\"3-41\"}");
     }
 
     @Property(tries = 50)
