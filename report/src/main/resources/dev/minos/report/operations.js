@@ -122,7 +122,7 @@
     const { data } = book;
     const node = nodeOf(book, row);
     const took = row[MS] == null ? "no response" : (row[SPAN] == null ? "indeterminate after " : "took ") + millis(row[MS]);
-    const facts = [data.kinds[row[KIND]], node && "sent to " + node, "invoked at " + row[TIME].toFixed(3) + " s", took];
+    const facts = [data.kinds[row[KIND]], node && "at node " + node, "invoked at " + row[TIME].toFixed(3) + " s", took];
     const parts = [
       element("p", { class: "what" }, element("b", {}, "operation " + row[INDEX]), " by process " + row[CLIENT] + ": ", element("bdi", {}, row[LABEL]), keyOf(book, row) && " on ", element("bdi", {}, keyOf(book, row))),
       element("p", {}, facts.filter(Boolean).join(", ") + minos.faultsAt(data, row[TIME])),

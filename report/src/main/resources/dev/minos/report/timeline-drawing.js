@@ -51,10 +51,10 @@
       };
     }
 
-    /** The selected operation if it is in view, or else the first that is. */
+    /** The selected operation if it is in view, or else the first that begins there. */
     current() {
-      const inView = this.ops.filter(op => op.start.x >= this.left && op.start.x < this.left + this.width);
-      return inView.includes(this.selected) ? this.selected : inView[0];
+      const inView = this.ops.filter(op => op.end.x >= this.left && op.start.x < this.left + this.width);
+      return inView.includes(this.selected) ? this.selected : inView.find(op => op.start.x >= this.left);
     }
 
     clear() {
@@ -120,7 +120,7 @@
       const x = at => at - left + GUTTER;
       const y = op => TOP + op.lane * LANE + 20;
       const reach = op => (op.outcome === "info" && op === this.selected ? this.length : Math.max(op.end.x, op.point?.x ?? 0));
-      const visible = this.ops.filter(op => op.start.x < right && Math.max(reach(op), op.captionEnd) > left);
+      const visible = this.ops.filter(op => op.start.x < right && reach(op) >= left);
       const events = this.events.filter(event => event.x >= left && event.x <= right);
       const points = this.points.filter((point, i, all) => (all[i + 1] ?? point).x >= left && (all[i - 1] ?? point).x <= right);
       this.lanes.setAttribute("viewBox", `0 0 ${this.width + GUTTER} ${height}`);

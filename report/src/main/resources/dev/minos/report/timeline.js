@@ -20,7 +20,8 @@
       this.citedList = element("p", { class: "cited-list" });
       this.detail = element("div", { class: "detail", "aria-live": "polite" });
       const help = "A bar runs from invocation to completion. Solid: ok. ≠: mismatch or rejection. ✕: failed. ? and dashed: indeterminate, and may take effect at any later time. " +
-        "▼ and bold: part of a reported anomaly. Drag the lanes or click the overview to move. Click an operation, or use the arrow keys, to highlight its value.";
+        "@n1: the node that responded, which after a redirect is not the client's own. After an indeterminate operation, a client of a run continues in its lane as a new process. " +
+        "▼ and bold: part of any reported anomaly; other reads may be stale too. The overview shows failed and indeterminate operations in red. Drag the lanes or click the overview to move. Click an operation, or use the arrow keys, to highlight its value.";
       section.append(this.controls(), this.legend(), this.citedList, this.view.overview, this.view.lanes, this.detail, this.note, element("p", { class: "hint" }, help));
       window.addEventListener("resize", () => this.view.resize(this.width()));
       this.open(data.keys[0]);
@@ -139,7 +140,7 @@
     reveal(index) {
       const isIt = op => op.index === index;
       const key = this.data.keys.find(one => one.ops.some(isIt));
-      if (!key) return this.detail.replaceChildren(element("p", {}, `The timeline does not include an operation #${index}.`));
+      if (!key) return this.detail.replaceChildren(element("p", {}, `The timeline does not include an operation #${index}. An operation has the index of its invocation.`));
       this.open(key);
       this.select(key.ops.find(isIt));
     }

@@ -263,7 +263,7 @@ class ReportPageIT {
 
         browser.run("document.querySelector('#top_counterexample .culprit').focus()");
         browser.driver.switchTo().activeElement().sendKeys(Keys.ENTER);
-        browser.await("document.querySelector('#top_counterexample .op-card')?.textContent.includes('sent to n3')");
+        browser.await("document.querySelector('#top_counterexample .op-card')?.textContent.includes('at node n3')");
         assertEquals(List.of(), browser.complaints());
     }
 

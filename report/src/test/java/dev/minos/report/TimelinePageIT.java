@@ -98,6 +98,31 @@ class TimelinePageIT {
         assertEquals(4, browser.all(".timeline .entry").size());
     }
 
+    /** A write that outlasts forty reads, and a short write beside the first of them. */
+    private Path longWrite() {
+        RunFixture fixture = valid().op(new Op(0, "write", "x", "a", null, "n1", MS, 100 * MS, "ok"))
+                .op(new Op(2, "write", "x", "short".repeat(6), null, "n1", 2 * MS, 3 * MS, "fail"));
+        for (int i = 2; i < 42; i++) {
+            fixture.op(new Op(1, "read", "x", "a", "consistent", "n1", 2 * i * MS, (2 * i + 1) * MS, "ok"));
+        }
+        return fixture.write();
+    }
+
+    @Test
+    void theArrowKeysGoOnFromAnOperationThatBeganOutOfView() throws IOException {
+        open(longWrite());
+        browser.find(".timeline .lanes").sendKeys(Keys.END, Keys.HOME, Keys.ARROW_RIGHT);
+        assertShows(".detail b", "#1 ");
+    }
+
+    @Test
+    void aCaptionLeavesTheViewWithItsBar() throws IOException {
+        open(longWrite());
+        assertEquals(1, browser.all(".timeline .entry.failed").size());
+        browser.run("document.querySelector('.timeline .lanes').dispatchEvent(new WheelEvent('wheel', {deltaX: 60}))");
+        assertEquals(List.of(), texts(".entry.failed text"));
+    }
+
     @Test
     void theFinalReadsAreCountedApart() throws IOException {
         Path run = lateWrite();
