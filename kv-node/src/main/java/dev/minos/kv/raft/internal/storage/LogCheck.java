@@ -4,6 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +71,30 @@ public final class LogCheck {
             return "the Raft log in " + group + " ended at index " + lastIndex
                     + ", before the snapshot that goes up to " + snapshot + ": it is not needed any more";
         }
+        if (lastIndex >= 0 && !MembersCopy.hasOriginal(current) && !listsMembers(files)) {
+            // Ratis would take the members of the command line, which may be this node alone.
+            throw new IOException("the list of members in " + current + " is missing" + ADVICE);
+        }
         if (torn == null) {
             return null;
         }
         torn.cutTornRecord();
         return "the Raft log in " + group + " ended in a half-written record behind index " + torn.lastIndex()
                 + ": it was never acknowledged, and is cut off";
+    }
+
+    private static boolean listsMembers(List<LogFiles.Segment> files) throws IOException {
+        AtomicBoolean found = new AtomicBoolean();
+        for (LogFiles.Segment segment : files) {
+            LogSegment.readSegmentFile(
+                    segment.file().toFile(),
+                    LogSegmentPath.matchLogSegment(segment.file()).getStartEnd(),
+                    SizeInBytes.valueOf(Files.size(segment.file())),
+                    CorruptionPolicy.WARN_AND_RETURN,
+                    null,
+                    entry -> found.compareAndSet(false, entry.hasConfigurationEntry()));
+        }
+        return found.get();
     }
 
     private void look(LogFiles.Segment file) throws IOException {

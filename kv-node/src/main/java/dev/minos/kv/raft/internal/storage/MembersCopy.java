@@ -85,6 +85,11 @@ public final class MembersCopy {
         }
     }
 
+    /** After {@link #repair}, whether Ratis will find a list of members in its file. */
+    static boolean hasOriginal(Path current) {
+        return Files.exists(current.resolve(ORIGINAL));
+    }
+
     private static boolean isOutdated(LogEntryProto original, LogEntryProto copy) {
         return original.getIndex() < copy.getIndex()
                 && !original.getConfigurationEntry().equals(copy.getConfigurationEntry());

@@ -139,6 +139,10 @@ final class DamagedDataIT {
         isRefused("a bit of a closed segment", "corrupted", home -> flip(closedSegment(home), 2000));
         isRefused("a closed segment cut short", "log_", home -> shorten(closedSegment(home), 1000));
         isRefused("the vote", "term", home -> Files.write(home.resolve("current/raft-meta"), new byte[0]));
+        isRefused("the members and their copy", "list of members", home -> {
+            Files.delete(home.resolve("current/raft-meta.conf"));
+            Files.delete(home.resolve("current/raft-meta.tmp"));
+        });
         isRefused("the log", "is missing, though", home -> DataFiles.delete(home.resolve("current")));
         isRefused("the group", "is missing", DataFiles::delete);
         isRefused("all that the group had", "is missing or empty", home -> {

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
@@ -36,6 +37,11 @@ final class LogCheckTest {
     private static final int LAST = 5;
     private static final int ZEROS = 100;
     private static final int SECTOR = 512;
+    private static final LogEntryProto MEMBERS = LogEntryProto.newBuilder()
+            .setTerm(1)
+            .setIndex(LAST + 1)
+            .setConfigurationEntry(RaftConfigurationProto.getDefaultInstance())
+            .build();
 
     @TempDir
     Path group;
@@ -48,6 +54,7 @@ final class LogCheckTest {
     void write() throws IOException {
         Files.createDirectories(group.resolve("current"));
         Files.writeString(group.resolve("current/raft-meta"), "term=1\nvotedFor=n1\n");
+        Files.write(group.resolve("current/raft-meta.conf"), MEMBERS.toByteArray());
         open = group.resolve("current/log_inprogress_0");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes("RaftLog1".getBytes(US_ASCII));
@@ -65,13 +72,16 @@ final class LogCheckTest {
 
     private static byte[] record(int index, byte[] bytesOfData) throws IOException {
         ByteString data = ByteString.copyFrom(bytesOfData);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        LogEntryProto.newBuilder()
+        return record(LogEntryProto.newBuilder()
                 .setTerm(1)
                 .setIndex(index)
                 .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder().setLogData(data))
-                .build()
-                .writeDelimitedTo(bytes);
+                .build());
+    }
+
+    private static byte[] record(LogEntryProto entry) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        entry.writeDelimitedTo(bytes);
         CRC32C sum = new CRC32C();
         sum.update(bytes.toByteArray());
         bytes.writeBytes(ByteBuffer.allocate(4).putInt((int) sum.getValue()).array());
@@ -98,6 +108,18 @@ final class LogCheckTest {
             check(bytes);
             assertArrayEquals(bytes, Files.readAllBytes(open));
         }
+    }
+
+    @Test
+    void withoutAListOfMembersOnlyALogThatHasOneIsAccepted() throws IOException {
+        Files.delete(group.resolve("current/raft-meta.conf"));
+        assertTrue(refused(log).contains("list of members"));
+
+        ByteArrayOutputStream longer = new ByteArrayOutputStream();
+        longer.writeBytes(log);
+        longer.writeBytes(record(MEMBERS));
+        longer.write(record(LAST + 2), 0, 20);
+        check(padded(longer.toByteArray()));
     }
 
     @Test
