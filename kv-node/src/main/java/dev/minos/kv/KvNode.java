@@ -225,7 +225,7 @@ public final class KvNode implements AutoCloseable {
                 } else if (!first.toCluster(config.join(), config.peers())) {
                     throw new StartException(
                             ExitCode.UNAVAILABLE,
-                            "--join: no majority of the cluster responded within a minute"
+                            "--join: no majority of the cluster responded and recorded this node's id within a minute"
                                     + (config.security().tls() == null ? "" : " (using TLS and this node's token)"),
                             new IOException("no response"));
                 }

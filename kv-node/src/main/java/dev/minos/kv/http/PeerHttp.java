@@ -151,7 +151,8 @@ public final class PeerHttp {
             if (reply.status() == 409) {
                 return null;
             }
-            throw new IllegalStateException("responded with " + reply.status());
+            throw new IllegalStateException(
+                    "responded with " + reply.status() + ": " + new String(reply.body(), StandardCharsets.UTF_8));
         });
     }
 }

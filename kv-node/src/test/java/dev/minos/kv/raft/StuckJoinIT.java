@@ -12,6 +12,7 @@ import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,21 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class StuckJoinIT {
     @TempDir
     Path directory;
+
+    @Test
+    @TakesLong
+    void aJoinerNamesTheMemberThatCannotRecordIt() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            Path obstacle = Files.createDirectory(cluster.data("n1").resolve("identities.properties.unfinished"));
+            cluster.add("n2").runAsProcess();
+            cluster.join("n2", "n1");
+            cluster.await("a warning", () -> cluster.log("n2").contains("Is a directory"));
+            assertTrue(cluster.log("n2").contains("member=n1"), cluster.log("n2"));
+
+            Files.delete(obstacle);
+            cluster.awaitJoined("n2");
+        }
+    }
 
     @Test
     @TakesLong

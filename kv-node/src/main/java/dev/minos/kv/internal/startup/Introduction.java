@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,8 @@ public final class Introduction implements AutoCloseable {
     private final ClusterAdmission cluster;
     private final Set<String> told = new HashSet<>();
     private final Set<String> disputed = new HashSet<>();
+    /** Members that responded, but could not record this node. */
+    private final Set<String> failing = new HashSet<>();
     /** Members at some time while this node ran. */
     private final Set<String> once = new HashSet<>();
 
@@ -171,7 +174,8 @@ public final class Introduction implements AutoCloseable {
 
     /** @param size of the whole cluster, this node included where it is a member */
     private boolean isLetIn(Map<String, String> others, int size) throws RefusedException, IOException {
-        Map<String, Identity> answers = ask(others, peers::identity);
+        Map<String, Identity> answers =
+                ask(others, peers::identity, (other, e) -> log.debug("{} did not respond", other, e));
         if (joins && isRefusedByOldNews(answers.values(), others.size())) {
             return false;
         }
@@ -190,7 +194,8 @@ public final class Introduction implements AutoCloseable {
         }
         Map<String, String> willing = new HashMap<>(others);
         willing.keySet().retainAll(answers.keySet());
-        Map<String, Identity> recorded = ask(willing, address -> peers.introduce(address, id, incarnation));
+        Map<String, Identity> recorded =
+                ask(willing, address -> peers.introduce(address, id, incarnation), this::notRecorded);
         for (Identity answer : recorded.values()) {
             requireFree(answer);
             identities.learn(answer.identities());
@@ -201,6 +206,15 @@ public final class Introduction implements AutoCloseable {
         }
         cluster.admittedBy(answers.values());
         return true;
+    }
+
+    private void notRecorded(String member, CompletionException failure) {
+        if (failing.add(member)) {
+            log.atWarn()
+                    .addKeyValue("member", member)
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("a member did not record this node's id; retrying");
+        }
     }
 
     /** Whoever was away while this id was removed, or is only starting, will hear of it; the others have, if it is so. */
@@ -246,7 +260,8 @@ public final class Introduction implements AutoCloseable {
     }
 
     /** Asks all at once; who does not answer in time is left out. */
-    private static Map<String, Identity> ask(Map<String, String> others, Question question) {
+    private static Map<String, Identity> ask(
+            Map<String, String> others, Question question, BiConsumer<String, CompletionException> failed) {
         Map<String, CompletableFuture<Identity>> asked = new HashMap<>();
         others.forEach((other, address) -> asked.put(other, question.to(address)));
         Map<String, Identity> answers = new HashMap<>();
@@ -254,7 +269,7 @@ public final class Introduction implements AutoCloseable {
             try {
                 answers.put(other, answer.join());
             } catch (CompletionException e) {
-                log.debug("{} did not respond", other, e);
+                failed.accept(other, e);
             }
         });
         return answers;
