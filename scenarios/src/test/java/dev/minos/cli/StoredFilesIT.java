@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.search.internal.finding.KnownFindings;
 import dev.minos.system.Ports;
 import dev.minos.testing.Await;
 import java.io.IOException;
@@ -72,12 +73,16 @@ final class StoredFilesIT {
         return releasesWith("search.json");
     }
 
-    private static List<String> releasesWith(String file) throws IOException {
+    static List<String> releasesWithKnownFindings() throws IOException {
+        return releasesWith("runs/search/[^/]+/known.yaml");
+    }
+
+    private static List<String> releasesWith(String pattern) throws IOException {
         List<String> found = new ArrayList<>();
         for (String release : releases()) {
             try (ZipFile zip =
                     new ZipFile(RECORDS.resolve(release).resolve("stored.zip").toFile())) {
-                if (zip.getEntry(file) != null) {
+                if (zip.stream().anyMatch(entry -> entry.getName().matches(pattern))) {
                     found.add(release);
                 }
             }
@@ -136,6 +141,21 @@ final class StoredFilesIT {
         String page = Files.readString(directory.resolve("runs/search/report.html"));
         assertTrue(page.contains(finding.required("description").asText()), finding::toString);
         minos(1, "check", file("runs/search/" + finding.required("run").asText()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithKnownFindings")
+    void theEntryOfAFindingIsReadOnceItHasAReason(String release) throws Exception {
+        unpack(release);
+        JsonNode finding = new ObjectMapper()
+                .readTree(directory.resolve("search.json").toFile())
+                .requiredAt("/findings/0");
+        Path file = directory.resolve("runs/search/" + finding.required("run").asText() + "/known.yaml");
+        String entry = Files.readString(file).replace("reason: \"\"", "reason: accepted");
+        KnownFindings.Known known =
+                KnownFindings.read(Files.writeString(file, entry)).entries().get(0);
+        assertEquals(finding.required("id").asText(), known.name());
+        assertEquals(entry.contains("reproduction:"), known.reproduction() != null);
     }
 
     /** A write that is sent again with its Idempotency-Key gets the recorded response. Records up to 0.4.0 have none. */
