@@ -35,6 +35,8 @@ final class NodeMetadataIT {
                   - '0s +1ms on write 20 within 30s: kill all'
                   - 'with 0s +2s on file %s within 60s: disk-error it once'
                   - 'instead 1s +1ms restart all'
+                  # The node is down during those faults. If they last long, a run needs one under which it serves.
+                  - 'then 0s +500ms until 20 writes within 30s: slow-fsync all 1ms'
                 quiet: 1s
                 expect: {consistent: linearizable}
                 """.formatted(call));
