@@ -102,7 +102,7 @@ class TimelinePageIT {
     private Path longWrite() {
         RunFixture fixture = valid().op(new Op(0, "write", "x", "a", null, "n1", MS, 100 * MS, "ok"))
                 .op(new Op(2, "write", "x", "short".repeat(6), null, "n1", 2 * MS, 3 * MS, "fail"));
-        for (int i = 2; i < 42; i++) {
+        for (long i = 2; i < 42; i++) {
             fixture.op(new Op(1, "read", "x", "a", "consistent", "n1", 2 * i * MS, (2 * i + 1) * MS, "ok"));
         }
         return fixture.write();
