@@ -4,7 +4,7 @@
     compat/record.py VERSION TREE
 
 TREE is a built source tree of the release. The result is compat/VERSION/stored.zip and interface.txt.
-It needs unprivileged user namespaces, to hide the host name from RocksDB and Ratis.
+It needs unprivileged user namespaces, to hide the host name from RocksDB and Ratis, and FUSE for the sweep.
 """
 import base64
 import http.client
@@ -162,6 +162,13 @@ def record_search(minos: str) -> None:
     Path("out/latest").resolve().rename("runs/search")
 
 
+def record_sweep(minos: str) -> None:
+    """Leaves an unfinished sweep, and the document that it printed."""
+    options = "--crash-points --time 90s --replays 0 --seed 1 --store-build recorded --json --out out/sweep".split()
+    Path("sweep.json").write_bytes(subprocess.check_output([minos, "search", *options]))
+    Path("out/sweep/latest").resolve().rename("runs/sweep")
+
+
 def pack(target: Path, paths: list[Path]) -> None:
     """Zips the recorded files. Text files lose the given paths; a binary file that has one is an error."""
     with zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED, compresslevel=9) as archive:
@@ -195,6 +202,7 @@ def main() -> None:
         routes = record_node(minos)
         record_runs(minos, "POST /txn" in routes)
         record_search(minos)
+        record_sweep(minos)
         target.mkdir(exist_ok=True)
         pack(target / "stored.zip", [Path(work), tree, HERE.parent, Path.home()])
         (target / "interface.txt").write_text("\n".join([*offered, *routes]) + "\n")

@@ -141,6 +141,7 @@ final class StoredFilesIT {
         String page = Files.readString(directory.resolve("runs/search/report.html"));
         assertTrue(page.contains(finding.required("description").asText()), finding::toString);
         minos(1, "check", file("runs/search/" + finding.required("run").asText()));
+        assertSweep();
     }
 
     @ParameterizedTest
@@ -156,6 +157,23 @@ final class StoredFilesIT {
                 KnownFindings.read(Files.writeString(file, entry)).entries().get(0);
         assertEquals(finding.required("id").asText(), known.name());
         assertEquals(entry.contains("reproduction:"), known.reproduction() != null);
+    }
+
+    /** The journals of a sweep give the counts that it printed. Records up to 0.5.0 have none. */
+    private void assertSweep() throws IOException {
+        Path printed = directory.resolve("sweep.json");
+        if (Files.exists(printed)) {
+            JsonNode counts = new ObjectMapper().readTree(printed.toFile()).required("sweep");
+            minos(0, "report", "--exit-code", file("runs/sweep"));
+            String page = Files.readString(directory.resolve("runs/sweep/report.html"));
+            String sentence = "%s of %s calls were failed in turn, and %s of %s trials"
+                    .formatted(
+                            counts.required("failedCalls"),
+                            counts.required("calls"),
+                            counts.required("testedTrials"),
+                            counts.required("trials"));
+            assertTrue(page.contains(sentence), sentence);
+        }
     }
 
     /** A write that is sent again with its Idempotency-Key gets the recorded response. Records up to 0.4.0 have none. */
