@@ -12,9 +12,10 @@ import dev.minos.kv.internal.startup.AddressChange;
 import dev.minos.kv.internal.startup.ClusterAdmission;
 import dev.minos.kv.internal.startup.DataDirectory;
 import dev.minos.kv.internal.startup.ExitCode;
-import dev.minos.kv.internal.startup.FullDisk;
 import dev.minos.kv.internal.startup.Introduction;
 import dev.minos.kv.internal.startup.Joining;
+import dev.minos.kv.internal.startup.StartFailure;
+import dev.minos.kv.internal.startup.StartFailure.Stage;
 import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.NodeStatus;
@@ -23,7 +24,6 @@ import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.security.Tokens;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.InstantSource;
@@ -81,9 +81,7 @@ public final class KvNode implements AutoCloseable {
         try {
             data = DataDirectory.open(config.data(), self.id(), config.groups());
         } catch (DataDirectory.UnusableException e) {
-            throw FullDisk.explains(text(e), config.data())
-                    ? ofFullDisk(config, e)
-                    : new StartException(ExitCode.DATA, text(e), e);
+            throw failed(Stage.DATA_DIRECTORY, e, config);
         }
         AtomicInteger number = new AtomicInteger();
         ExecutorService executor = Executors.newFixedThreadPool(4, task -> {
@@ -99,7 +97,7 @@ public final class KvNode implements AutoCloseable {
             throw e;
         } catch (IOException | RuntimeException e) {
             closeAll(e, parts);
-            throw parts.blame(config, e);
+            throw failed(parts.stage(), e, config);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             closeAll(e, parts);
@@ -267,24 +265,8 @@ public final class KvNode implements AutoCloseable {
             return List.copyOf(members.values());
         }
 
-        /** The cause of a failed start. */
-        StartException blame(NodeConfig config, Exception failure) {
-            if (FullDisk.explains(text(failure), config.data())) {
-                return ofFullDisk(config, failure);
-            }
-            if (http == null || raft != null || isTakenAddress(failure)) {
-                return new StartException(ExitCode.UNAVAILABLE, text(failure), failure);
-            }
-            if (text(failure).contains("direct buffer memory")) {
-                String advice =
-                        "too little direct memory: each Raft group needs 8 MiB, so raise -XX:MaxDirectMemorySize";
-                return new StartException(ExitCode.BROKEN, advice + " in MINOS_JAVA_OPTS. " + text(failure), failure);
-            }
-            if (text(failure).contains("library cannot be loaded")) {
-                return new StartException(ExitCode.BROKEN, text(failure), failure);
-            }
-            return new StartException(
-                    ExitCode.DATA, "the data in " + config.data() + " cannot be used: " + text(failure), failure);
+        Stage stage() {
+            return http != null && raft == null ? Stage.RAFT : Stage.NETWORK;
         }
 
         @Override
@@ -297,18 +279,9 @@ public final class KvNode implements AutoCloseable {
         }
     }
 
-    private static StartException ofFullDisk(NodeConfig config, Exception failure) {
-        return new StartException(ExitCode.BROKEN, FullDisk.withSpaceLeft(text(failure), config.data()), failure);
-    }
-
-    private static boolean isTakenAddress(@Nullable Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof BindException
-                    || String.valueOf(cause.getMessage()).contains("Failed to bind")) {
-                return true;
-            }
-        }
-        return false;
+    private static StartException failed(Stage stage, Exception cause, NodeConfig config) {
+        StartFailure failure = StartFailure.of(stage, cause, config.data());
+        return new StartException(failure.code(), failure.message(), cause);
     }
 
     private static HttpSettings httpSettings(NodeConfig config, Peer bound, @Nullable Tokens tokens) {
@@ -357,14 +330,6 @@ public final class KvNode implements AutoCloseable {
             throw new StartException(
                     ExitCode.UNAVAILABLE, flag + " " + Peer.hostAndPort(address) + ": " + e.getMessage(), e);
         }
-    }
-
-    private static String text(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && cause.getCause() != cause) {
-            cause = cause.getCause();
-        }
-        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 
     private static void closeAll(Exception failure, @Nullable AutoCloseable... parts) {
