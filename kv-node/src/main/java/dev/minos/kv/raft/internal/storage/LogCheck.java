@@ -62,6 +62,14 @@ public final class LogCheck {
                     + ", though the node had applied it up to index " + applied + ": its last part is missing"
                     + ADVICE);
         }
+        if (!MembersCopy.hasOriginal(current)) {
+            // Without a log, the copy tells a group that has never stored any members from one that has lost them.
+            boolean hasLog = lastIndex >= Math.max(0, snapshot);
+            if (hasLog ? !listsMembers(files) : applied >= 0 && !MembersCopy.exists(current)) {
+                // Ratis would take the members of the command line, which may be this node alone.
+                throw new IOException("the list of members in " + current + " is missing" + ADVICE);
+            }
+        }
         if (0 <= lastIndex && lastIndex < snapshot) {
             // Ratis had put in place what the leader sent, and was about to delete these. It would keep the newest, and
             // then refuse every entry behind the snapshot for the gap between them.
@@ -70,10 +78,6 @@ public final class LogCheck {
             }
             return "the Raft log in " + group + " ended at index " + lastIndex
                     + ", before the snapshot that goes up to " + snapshot + ": it is not needed any more";
-        }
-        if (lastIndex >= 0 && !MembersCopy.hasOriginal(current) && !listsMembers(files)) {
-            // Ratis would take the members of the command line, which may be this node alone.
-            throw new IOException("the list of members in " + current + " is missing" + ADVICE);
         }
         if (torn == null) {
             return null;

@@ -90,6 +90,10 @@ public final class MembersCopy {
         return Files.exists(current.resolve(ORIGINAL));
     }
 
+    static boolean exists(Path current) {
+        return Files.exists(current.resolve(COPY));
+    }
+
     private static boolean isOutdated(LogEntryProto original, LogEntryProto copy) {
         return original.getIndex() < copy.getIndex()
                 && !original.getConfigurationEntry().equals(copy.getConfigurationEntry());

@@ -123,6 +123,32 @@ final class LogCheckTest {
     }
 
     @Test
+    void aSnapshotDoesNotReplaceTheListOfMembers() throws IOException {
+        Files.delete(group.resolve("current/raft-meta.conf"));
+        Files.createDirectories(group.resolve("sm/snapshot.2_9"));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group));
+        assertTrue(String.valueOf(refused.getMessage()).contains("list of members"), refused.getMessage());
+
+        // This log ends before the snapshot, so its members may be outdated.
+        ByteArrayOutputStream longer = new ByteArrayOutputStream();
+        longer.writeBytes(log);
+        longer.writeBytes(record(MEMBERS));
+        assertTrue(refused(padded(longer.toByteArray())).contains("list of members"));
+    }
+
+    @Test
+    void aRestoredGroupNeedsNoMembersBeforeItsFirstElection() throws IOException {
+        Files.delete(group.resolve("current/raft-meta.conf"));
+        Files.delete(group.resolve("applied"));
+        Files.createDirectories(group.resolve("sm/snapshot.2_9"));
+        assertNull(LogCheck.run(group));
+
+        MembersCopy.open(group.resolve("current"));
+        AppliedMark.open(group).advance(new Position(2, 9));
+        assertNull(LogCheck.run(group));
+    }
+
+    @Test
     void aRecordThatWasNeverFinishedIsCutOffWhereverItsWritingStopped() throws IOException {
         byte[] next = record(LAST + 1);
         for (int written = 0; written < next.length; written++) {
