@@ -1,12 +1,15 @@
 package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,16 @@ final class NodeMetadataIT {
                 quiet: 1s
                 expect: {consistent: linearizable}
                 """);
+        StringBuilder logs = new StringBuilder();
+        for (String node : List.of("n1", "n2", "n3")) {
+            logs.append(Files.readString(directory.resolve("runs/latest/nodes/" + node + "/node.log")));
+        }
+        List<Long> waits = Pattern.compile("leader elected after (\\d+)ms")
+                .matcher(logs)
+                .results()
+                .map(match -> Long.parseLong(match.group(1)))
+                .toList();
+        assertTrue(waits.stream().anyMatch(millis -> millis >= 30_000), "no vote hung: " + waits);
     }
 
     private static void assertPasses(Path directory, String yaml) throws Exception {

@@ -156,6 +156,8 @@ final class StoredFilesIT {
         KnownFindings.Known known =
                 KnownFindings.read(Files.writeString(file, entry)).entries().get(0);
         assertEquals(finding.required("id").asText(), known.name());
+        JsonNode identity = new ObjectMapper().valueToTree(known.identity());
+        assertEquals(finding.required("key"), identity.requiredAt("/symptoms/0"));
         assertEquals(entry.contains("reproduction:"), known.reproduction() != null);
     }
 

@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Format;
@@ -43,8 +44,14 @@ class JsonlProperties {
     }
 
     @Example
-    void aRepeatedErrorIsNoPlainLine() throws IOException {
-        fastScannerAgreesWithJackson("{\"error\": 1, \"error\":\"3-41\"}");
+    void aRepeatedErrorIsNoPlainLine() {
+        assertTrue(isScanned("{\"error\":\"3-41\"}"));
+        assertFalse(isScanned("{\"error\": 1, \"error\":\"3-41\"}"));
+    }
+
+    private static boolean isScanned(String text) {
+        byte[] bytes = (text + "\n".repeat(8)).getBytes(StandardCharsets.UTF_8);
+        return new JsonLine().scan(bytes, 0, bytes.length - 8);
     }
 
     @Property(tries = 50)
