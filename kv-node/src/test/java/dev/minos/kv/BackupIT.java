@@ -14,6 +14,7 @@ import dev.minos.kv.client.Level;
 import dev.minos.kv.client.Write;
 import dev.minos.kv.fixture.DataFiles;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -94,6 +95,42 @@ final class BackupIT {
             assertNotEquals(first, restored.clusterId("n1"));
             restored.join("n2", "n1", "--groups", "2");
             assertRestored(restored, "n2");
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aRestoredClusterThatStoppedBeforeItsFirstElectionNeedsNoListOfMembers() throws Exception {
+        Path file = directory.resolve("small.backup");
+        try (TestCluster source = TestCluster.embedded(folder("source"), 1, "--groups", "2");
+                KvClient kv = client(source, "n1")) {
+            kv.put("k", "1");
+            kv.cluster().backup(file);
+        }
+        try (TestCluster restored = TestCluster.prepare(folder("two"), 2);
+                TestCluster unreachable = TestCluster.prepare(folder("unreachable"), 2)) {
+            for (String id : restored.ids()) {
+                restore(file, restored, id);
+                // The nodes meet over HTTP, but cannot ask each other for votes.
+                String other = restored.allBut(id).get(0);
+                unreachable.node(other).http = restored.node(other).http;
+                restored.launchAmong(id, restored.node(id), unreachable.node(other));
+            }
+            for (String id : restored.ids()) {
+                restored.await(
+                        id + " to start", () -> Files.exists(restored.data(id).resolve("up")));
+            }
+            restored.stop(restored.ids());
+
+            // 0.5.0 wrote no copy of the members, and Ratis deletes it at each start.
+            try (Stream<Path> groups = Files.list(restored.data("n1").resolve("raft"))) {
+                for (Path group : groups.toList()) {
+                    assertFalse(Files.exists(group.resolve("current/raft-meta.conf")));
+                    Files.delete(group.resolve("current/raft-meta.tmp"));
+                }
+            }
+            restored.start().put("later", "2");
+            restored.awaitStale("n1", "k", "1");
         }
     }
 

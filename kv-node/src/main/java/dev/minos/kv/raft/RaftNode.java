@@ -118,7 +118,7 @@ public final class RaftNode implements AutoCloseable {
             machines.put(keys.id(i), maker.apply(keys.id(i)));
         }
         for (RaftGroupId id : machines.keySet()) {
-            String mended = LogCheck.run(directory(settings, id));
+            String mended = LogCheck.run(directory(settings, id), identity.record()::holdsOnlyBackup);
             if (mended != null) {
                 log.warn("{}", mended);
             }

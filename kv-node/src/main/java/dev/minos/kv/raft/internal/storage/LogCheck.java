@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
@@ -31,14 +32,15 @@ public final class LogCheck {
     /**
      * Mends what an interrupted write left behind.
      *
+     * @param holdsOnlyBackup whether the snapshot with a given index is the one that a restore made
      * @return what was mended, in a sentence; null when all was well
      * @throws IOException in one sentence, when the group's data is damaged or incomplete
      */
-    public static @Nullable String run(Path group) throws IOException {
-        return Files.isDirectory(group) ? new LogCheck(group).run() : null;
+    public static @Nullable String run(Path group, LongPredicate holdsOnlyBackup) throws IOException {
+        return Files.isDirectory(group) ? new LogCheck(group).run(holdsOnlyBackup) : null;
     }
 
-    private @Nullable String run() throws IOException {
+    private @Nullable String run(LongPredicate holdsOnlyBackup) throws IOException {
         SnapshotDirectory.finishExchange(group);
         Path current = group.resolve("current");
         long applied = AppliedMark.read(group);
@@ -63,9 +65,9 @@ public final class LogCheck {
                     + ADVICE);
         }
         if (!MembersCopy.hasOriginal(current)) {
-            // Without a log, the copy tells a group that has never stored any members from one that has lost them.
             boolean hasLog = lastIndex >= Math.max(0, snapshot);
-            if (hasLog ? !listsMembers(files) : applied >= 0 && !MembersCopy.exists(current)) {
+            boolean neverHadMembers = applied < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot);
+            if (hasLog ? !listsMembers(files) : !neverHadMembers) {
                 // Ratis would take the members of the command line, which may be this node alone.
                 throw new IOException("the list of members in " + current + " is missing" + ADVICE);
             }

@@ -90,8 +90,9 @@ public final class MembersCopy {
         return Files.exists(current.resolve(ORIGINAL));
     }
 
-    static boolean exists(Path current) {
-        return Files.exists(current.resolve(COPY));
+    /** Whether an intact copy shows that the group has never stored any members. */
+    static boolean showsNone(Path current) throws IOException {
+        return NONE.equals(read(current.resolve(COPY)));
     }
 
     private static boolean isOutdated(LogEntryProto original, LogEntryProto copy) {
