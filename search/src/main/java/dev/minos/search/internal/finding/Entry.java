@@ -292,7 +292,7 @@ public record Entry(
             if (plan.isEmpty()) {
                 return withoutFaults || failed > 0
                         ? "none: it fails without any fault"
-                        : "none: it failed before any fault";
+                        : "none: it first failed before any fault, though a counterexample may be from later";
             }
             return withoutFaults
                     ? "not needed: it also failed without any fault"

@@ -69,7 +69,7 @@ final class EntryTest {
     @Test
     void aFailureThatNeedsNoFaultSaysSo() throws IOException {
         assertEquals(
-                "none: it failed before any fault",
+                "none: it first failed before any fault, though a counterexample may be from later",
                 read("\"plan\":[],\"failed\":0").remark());
         assertEquals(
                 "none: it fails without any fault",
