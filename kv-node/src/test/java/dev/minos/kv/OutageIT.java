@@ -1,6 +1,7 @@
 package dev.minos.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -117,11 +118,34 @@ final class OutageIT {
             cluster.launch("n1");
             assertEquals(70, cluster.awaitExit("n1"), () -> cluster.output("n1"));
             assertTrue(cluster.output("n1").contains("of space left"), cluster.output("n1"));
+            assertFalse(cluster.output("n1").contains("Exception"), cluster.output("n1"));
 
             Files.delete(ballast);
             cluster.start().put("k", "1");
         } finally {
             run("umount", "--lazy", directory.toString());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aRestartOnAFullDiskBlamesOnlyTheDisk() throws Exception {
+        Path disk = Files.createDirectory(directory.resolve("n1"));
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", disk.toString()), "needs to mount a tmpfs");
+        try (TestCluster cluster = TestCluster.processes(directory, 1)) {
+            cluster.put("k", "1");
+            cluster.stop("n1");
+            int usable = (int) Files.getFileStore(disk).getUsableSpace();
+            Path ballast = Files.write(disk.resolve("ballast"), new byte[usable]);
+            cluster.launch("n1");
+            assertEquals(70, cluster.awaitExit("n1"), () -> cluster.log("n1"));
+            assertTrue(cluster.log("n1").contains("only 0 KiB of space left"), cluster.log("n1"));
+            assertFalse(cluster.log("n1").contains("NFS"), cluster.log("n1"));
+
+            Files.delete(ballast);
+            cluster.start().awaitStale("n1", "k", "1");
+        } finally {
+            run("umount", "--lazy", disk.toString());
         }
     }
 

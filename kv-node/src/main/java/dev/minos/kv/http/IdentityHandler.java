@@ -6,6 +6,7 @@ import dev.minos.kv.http.internal.request.ServerJson;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.identity.Identities;
 import dev.minos.kv.internal.cluster.ClusterRecord;
+import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.raft.NodeStatus;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
@@ -13,20 +14,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets the nodes exchange which disk each id belongs to. It is served from the start, even while this node waits for
  * the others. Called on worker threads.
  */
 public final class IdentityHandler {
+    private static final Logger log = LoggerFactory.getLogger(IdentityHandler.class);
+
     private final Identities identities;
     private final int groups;
     private final BooleanSupplier holdsData;
     private final Supplier<List<NodeStatus.Member>> members;
     private final @Nullable ClusterRecord record;
+    /** The disk of the last warning. A new node repeats its request many times a second. */
+    private final AtomicReference<String> lastUnrecorded = new AtomicReference<>("");
 
     /**
      * @param groups how many Raft groups share the keys here
@@ -110,7 +118,11 @@ public final class IdentityHandler {
                 Replies.sendError(exchange, 409, "identity_taken", "the id " + id + " belongs to another disk", true);
             }
         } catch (IOException e) {
-            Replies.sendError(exchange, 500, "internal", "the id cannot be recorded: " + e.getMessage(), true);
+            String reason = Reasons.ofRootCause(e);
+            if (!incarnation.equals(lastUnrecorded.getAndSet(incarnation))) {
+                log.atWarn().addKeyValue("id", id).addKeyValue("reason", reason).log("cannot record a new node's id");
+            }
+            Replies.sendError(exchange, 500, "internal", "the id cannot be recorded: " + reason, true);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.kv.security;
 
+import dev.minos.kv.internal.support.Reasons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ final class TokenFile {
         try {
             texts = Files.readAllLines(file, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new IllegalArgumentException("--tokens " + file + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("--tokens " + file + " cannot be read: " + Reasons.withoutFile(e), e);
         }
         List<Line> lines = new ArrayList<>();
         Map<String, Grant> grantsByName = new HashMap<>();

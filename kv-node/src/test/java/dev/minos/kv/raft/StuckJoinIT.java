@@ -29,12 +29,13 @@ final class StuckJoinIT {
     @Test
     @TakesLong
     void aJoinerNamesTheMemberThatCannotRecordIt() throws Exception {
-        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+        try (TestCluster cluster = TestCluster.processes(directory, 1)) {
             Path obstacle = Files.createDirectory(cluster.data("n1").resolve("identities.properties.unfinished"));
             cluster.add("n2").runAsProcess();
             cluster.join("n2", "n1");
             cluster.await("a warning", () -> cluster.log("n2").contains("Is a directory"));
             assertTrue(cluster.log("n2").contains("member=n1"), cluster.log("n2"));
+            assertTrue(cluster.log("n1").contains("Is a directory"), cluster.log("n1"));
 
             Files.delete(obstacle);
             cluster.awaitJoined("n2");

@@ -46,6 +46,17 @@ final class TokenFileTest {
         assertTrue(message.startsWith(directory.resolve("tokens") + ":2: "), message);
     }
 
+    @Test
+    void anUnreadableFileIsExplainedInWords() throws IOException {
+        Path file = directory.resolve("tokens");
+        Exception missing = assertThrows(IllegalArgumentException.class, () -> TokenFile.read(file));
+        assertEquals("--tokens " + file + " cannot be read: no such file", missing.getMessage());
+
+        Files.writeString(file, "app", StandardCharsets.UTF_16);
+        Exception malformed = assertThrows(IllegalArgumentException.class, () -> TokenFile.read(file));
+        assertEquals("--tokens " + file + " cannot be read: the text is not UTF-8", malformed.getMessage());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {",", ",,", "a/,", ",a/", "a/,,b/", "a/ b/", "%", "a%2", "%zz", "\u3000", "\u001f"})
     void malformedPrefixesAreRefused(String prefixes) {

@@ -2,6 +2,7 @@ package dev.minos.kv.internal.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.security.Tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -83,11 +84,7 @@ public final class NodeProbe {
         if (failure.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
             return "request timed out";
         }
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("no response");
+        return Reasons.ofRootCause(failure).lines().findFirst().orElse("no response");
     }
 
     private static final class Text implements MethodDescriptor.Marshaller<String> {

@@ -1,13 +1,12 @@
 package dev.minos.kv.internal.pem;
 
+import dev.minos.kv.internal.support.Reasons;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
@@ -131,12 +130,8 @@ public record PemFile(String role, Path path) {
                 throw problem("is too large for a PEM file");
             }
             return bytes;
-        } catch (NoSuchFileException e) {
-            throw problem("cannot be read: no such file");
-        } catch (AccessDeniedException e) {
-            throw problem("cannot be read: permission denied");
         } catch (IOException e) {
-            throw problem("cannot be read: " + e.getMessage());
+            throw problem("cannot be read: " + Reasons.withoutFile(e));
         }
     }
 

@@ -1,13 +1,12 @@
 package dev.minos.kv.internal.startup;
 
 import dev.minos.kv.Suggestion;
+import dev.minos.kv.internal.support.Reasons;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,12 +74,8 @@ public final class ConfigFile implements IDefaultValueProvider {
         byte[] bytes;
         try {
             bytes = Files.readAllBytes(file);
-        } catch (NoSuchFileException e) {
-            throw new MistakeException("--config " + file + " cannot be read: no such file");
-        } catch (AccessDeniedException e) {
-            throw new MistakeException("--config " + file + " cannot be read: permission denied");
         } catch (IOException e) {
-            throw new MistakeException("--config " + file + " cannot be read: " + e.getMessage());
+            throw new MistakeException("--config " + file + " cannot be read: " + Reasons.withoutFile(e));
         }
         CharBuffer text = CharBuffer.allocate(bytes.length);
         boolean isMalformed = StandardCharsets.UTF_8

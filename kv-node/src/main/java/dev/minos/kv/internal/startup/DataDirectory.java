@@ -3,13 +3,16 @@ package dev.minos.kv.internal.startup;
 import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.internal.support.DurableFiles;
+import dev.minos.kv.internal.support.Reasons;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -68,13 +71,28 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
             createPrivate(root);
             FileChannel lock = lock(root);
             try {
+                requireSpace(root, lock);
                 return new DataDirectory(root, lock, claim(root, id, groups));
             } catch (IOException | UnusableException e) {
                 lock.close();
                 throw e;
             }
         } catch (IOException e) {
-            throw new UnusableException("the data directory " + root + " cannot be used: " + e);
+            String reason = e instanceof FileAlreadyExistsException taken
+                    ? taken.getFile() + " is not a directory"
+                    : Reasons.ofRootCause(e);
+            throw new UnusableException("the data directory " + root + " cannot be used: " + reason);
+        }
+    }
+
+    /**
+     * Ratis would retry its own lock file for five seconds, and blame NFS. Only a write decides, because the superuser has
+     * reserved blocks and some file systems report no size.
+     */
+    private static void requireSpace(Path root, FileChannel lock) throws IOException {
+        if (root.toFile().getUsableSpace() == 0) {
+            lock.write(ByteBuffer.allocate(1));
+            lock.truncate(0);
         }
     }
 

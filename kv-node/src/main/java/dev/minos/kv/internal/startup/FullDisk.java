@@ -1,6 +1,7 @@
 package dev.minos.kv.internal.startup;
 
 import java.nio.file.Path;
+import java.util.OptionalLong;
 
 /** Tells an operator that a failure is due to a full disk, which is no reason to give up the data. */
 final class FullDisk {
@@ -12,20 +13,23 @@ final class FullDisk {
     /** Whether the message of a failure's root cause is that of a full disk. Ratis drops the cause of a failed format. */
     static boolean explains(String message, Path data) {
         return message.contains("No space left on device")
-                || (message.startsWith("Failed to FORMAT a new storage dir") && spaceIfLow(data) >= 0);
+                || (message.startsWith("Failed to FORMAT a new storage dir")
+                        && spaceIfLow(data).isPresent());
     }
 
     /** Adds how much space is left, if that is little. Ratis often reports only a consequence, such as a closed log. */
     static String withSpaceLeft(String message, Path data) {
-        long left = spaceIfLow(data);
-        return left < 0
+        OptionalLong left = spaceIfLow(data);
+        return left.isEmpty()
                 ? message
-                : message + "; the disk of " + data + " has only " + (left >> 10) + " KiB of space left";
+                : message + "; the disk of " + data + " has only " + (left.getAsLong() >> 10) + " KiB of space left";
     }
 
-    /** The free bytes, or -1 if there are enough or their number is unknown. */
-    private static long spaceIfLow(Path data) {
+    /** The free bytes; empty if there are enough or their number is unknown. */
+    private static OptionalLong spaceIfLow(Path data) {
         long left = data.toFile().getUsableSpace();
-        return left < LOW_SPACE_BYTES && data.toFile().getTotalSpace() > 0 ? left : -1;
+        return left < LOW_SPACE_BYTES && data.toFile().getTotalSpace() > 0
+                ? OptionalLong.of(left)
+                : OptionalLong.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.kv.internal.startup;
 
 import dev.minos.kv.internal.pem.CertificateChain;
 import dev.minos.kv.internal.pem.LoadedKeys;
+import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.security.Tls;
 import dev.minos.kv.security.Tokens;
@@ -88,7 +89,8 @@ public record Security(
                 log.atWarn().addKeyValue("file", nodeToken).log("this secret is readable by other users: chmod 600");
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("--node-token " + nodeToken + " cannot be read: " + e, e);
+            throw new IllegalArgumentException(
+                    "--node-token " + nodeToken + " cannot be read: " + Reasons.withoutFile(e), e);
         }
         List<String> secrets = lines.stream().filter(line -> !line.isEmpty()).toList();
         List<String> invalid = secrets.stream()

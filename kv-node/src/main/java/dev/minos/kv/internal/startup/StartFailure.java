@@ -1,5 +1,6 @@
 package dev.minos.kv.internal.startup;
 
+import dev.minos.kv.internal.support.Reasons;
 import java.net.BindException;
 import java.nio.file.Path;
 
@@ -13,7 +14,7 @@ public record StartFailure(ExitCode code, String message) {
     }
 
     public static StartFailure of(Stage stage, Exception failure, Path data) {
-        String text = rootMessage(failure);
+        String text = Reasons.ofRootCause(failure);
         if (FullDisk.explains(text, data)) {
             return new StartFailure(ExitCode.BROKEN, FullDisk.withSpaceLeft(text, data));
         }
@@ -43,13 +44,5 @@ public record StartFailure(ExitCode code, String message) {
             }
         }
         return false;
-    }
-
-    private static String rootMessage(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && cause.getCause() != cause) {
-            cause = cause.getCause();
-        }
-        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 }

@@ -1,4 +1,4 @@
-/** The background threads of every part of the node. */
+/** Background threads, durable files and error messages, for every part of the node. */
 @NullMarked
 package dev.minos.kv.internal.support;
 

@@ -3,10 +3,13 @@ package dev.minos.kv.internal.startup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +25,41 @@ final class DataDirectoryTest {
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-x---"));
         DataDirectory.open(data, "n1", 1).close();
         assertEquals("rwxr-x---", PosixFilePermissions.toString(Files.getPosixFilePermissions(data)));
+    }
+
+    @Test
+    void aFileInPlaceOfADirectoryIsNamed() throws Exception {
+        Path letter = Files.createFile(directory.resolve("letter"));
+        for (Path data : List.of(letter, letter.resolve("below"))) {
+            Exception refused =
+                    assertThrows(DataDirectory.UnusableException.class, () -> DataDirectory.open(data, "n1", 1));
+            assertEquals(
+                    "the data directory " + data + " cannot be used: " + letter + " is not a directory",
+                    refused.getMessage());
+        }
+    }
+
+    @Test
+    void anUnreadableFileInTheDirectoryIsNamed() throws Exception {
+        Path lock = Files.createSymbolicLink(directory.resolve("lock"), directory.resolve("missing/lock"));
+        Exception refused =
+                assertThrows(DataDirectory.UnusableException.class, () -> DataDirectory.open(directory, "n1", 1));
+        assertEquals(
+                "the data directory " + directory + " cannot be used: " + lock + ": no such file",
+                refused.getMessage());
+    }
+
+    @Test
+    void aRestoredNodeHoldsOnlyItsBackupUntilItAppliesAnEntryOfTheNewCluster() throws Exception {
+        try (DataDirectory data = DataDirectory.open(directory, "n1", 1)) {
+            assertFalse(data.holdsOnlyBackup(0));
+            data.recordBackup("checksum");
+            assertTrue(data.holdsOnlyBackup(9));
+            data.recordRestoreIndex(9);
+            data.recordCluster(UUID.randomUUID());
+            assertTrue(data.holdsOnlyBackup(9));
+            assertFalse(data.holdsOnlyBackup(10));
+        }
     }
 
     @Test
