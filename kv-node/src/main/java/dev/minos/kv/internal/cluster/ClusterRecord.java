@@ -35,8 +35,7 @@ public interface ClusterRecord {
 
     /** Whether a group that has a snapshot and no later entry holds only a backup, which lists no members. */
     default boolean holdsOnlyBackup(long snapshotIndex) {
-        // A restored cluster commits its identity first. A founder that starts late learns it before any log entry.
-        return backup() != null && (cluster() == null || snapshotIndex <= restoreIndex());
+        return false;
     }
 
     /** Whether a Raft log here has ever had an entry. */

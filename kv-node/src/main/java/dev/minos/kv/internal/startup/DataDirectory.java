@@ -4,6 +4,8 @@ import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.internal.support.Reasons;
+import dev.minos.kv.store.Position;
+import dev.minos.kv.store.StoreDump;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -228,6 +230,15 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     void recordRestoreIndex(long index) throws IOException {
         update(RESTORE_INDEX, String.valueOf(index));
+    }
+
+    @Override
+    public boolean holdsOnlyBackup(long snapshotIndex) {
+        // A backup stays at its own index if the clock is behind it, or if an older build chose no restore index.
+        Position snapshot = new Position(1, snapshotIndex);
+        boolean mayHaveStayed = StoreDump.moved(snapshot, restoreIndex()).equals(snapshot);
+        boolean hasRunInCluster = hasBeenUp() && cluster() != null;
+        return backup() != null && (snapshotIndex == restoreIndex() || (mayHaveStayed && !hasRunInCluster));
     }
 
     private synchronized void update(String name, String value) throws IOException {

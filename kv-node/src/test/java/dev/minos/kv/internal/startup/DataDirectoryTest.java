@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DataDirectoryTest {
     @TempDir
@@ -50,15 +52,33 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aRestoredNodeHoldsOnlyItsBackupUntilItAppliesAnEntryOfTheNewCluster() throws Exception {
+    void onlyTheSnapshotAtTheRestoreIndexIsTheBackup() throws Exception {
         try (DataDirectory data = DataDirectory.open(directory, "n1", 1)) {
             assertFalse(data.holdsOnlyBackup(0));
             data.recordBackup("checksum");
-            assertTrue(data.holdsOnlyBackup(9));
             data.recordRestoreIndex(9);
+            assertFalse(data.holdsOnlyBackup(10));
             data.recordCluster(UUID.randomUUID());
+            data.markUp();
             assertTrue(data.holdsOnlyBackup(9));
             assertFalse(data.holdsOnlyBackup(10));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, true", "true, false, true", "false, true, true", "true, true, false"})
+    void aSnapshotAheadOfTheClockIsTheBackupUntilTheNodeHasRunInItsCluster(
+            boolean wasUp, boolean hasCluster, boolean expected) throws Exception {
+        try (DataDirectory data = DataDirectory.open(directory, "n1", 1)) {
+            data.recordBackup("checksum");
+            data.recordRestoreIndex(9);
+            if (wasUp) {
+                data.markUp();
+            }
+            if (hasCluster) {
+                data.recordCluster(UUID.randomUUID());
+            }
+            assertEquals(expected, data.holdsOnlyBackup(2_000_000_000));
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * which a node could outvote those that remember what it forgot. Here the first is mended and the second refused.
  */
 public final class LogCheck {
-    private static final String ADVICE = "; remove this member and add a new one under another id";
+    static final String ADVICE = "; remove this member and add a new one under another id";
 
     private final Path group;
     private long firstIndex = Long.MAX_VALUE;
@@ -66,7 +66,7 @@ public final class LogCheck {
         }
         if (!MembersCopy.hasOriginal(current)) {
             boolean hasLog = lastIndex >= Math.max(0, snapshot);
-            boolean neverHadMembers = applied < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot);
+            boolean neverHadMembers = snapshot < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot);
             if (hasLog ? !listsMembers(files) : !neverHadMembers) {
                 // Ratis would take the members of the command line, which may be this node alone.
                 throw new IOException("the list of members in " + current + " is missing" + ADVICE);

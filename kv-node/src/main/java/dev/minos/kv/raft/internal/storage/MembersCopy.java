@@ -75,7 +75,7 @@ public final class MembersCopy {
         LogEntryProto copy = read(current.resolve(COPY));
         if (copy == null) {
             if (original == null && Files.exists(file)) {
-                throw new IOException("the list of members in " + file + " cannot be read");
+                throw new IOException("the list of members in " + file + " cannot be read" + LogCheck.ADVICE);
             }
         } else if (original == null && copy.equals(NONE)) {
             Files.deleteIfExists(file);

@@ -150,7 +150,10 @@ final class LogCheckTest {
         Files.delete(group.resolve("current/raft-meta.conf"));
         Files.delete(group.resolve("applied"));
         Files.createDirectories(group.resolve("sm/snapshot.2_9"));
-        assertNull(LogCheck.run(group, index -> false));
+        assertNull(LogCheck.run(group, index -> index == 9));
+        // Any other snapshot came with members. That nothing is marked as applied proves nothing, since the mark is not
+        // synced.
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
 
         MembersCopy.open(group.resolve("current"));
         AppliedMark.open(group).advance(new Position(2, 9));
