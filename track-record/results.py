@@ -27,6 +27,11 @@ def upgraded(line: Result) -> Result:
             "episodes": {"all": rest.pop("episodes"), "passed": rest.pop("passed")}} | rest
 
 
+def latest(entries: list[Result]) -> list[Result]:
+    """Returns a journal's last entry for each finding. One episode can have several findings."""
+    return list({(entry["run"], entry["key"]): entry for entry in entries}.values())
+
+
 def judge(store: Store, findings: list[Result], work: Path) -> tuple[list[Result], list[Result]]:
     """Returns the findings of the row's bug, and the others. Logs are read only for a new pattern."""
     pattern = store.keys.get("shows", {}).get("log")

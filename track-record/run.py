@@ -24,8 +24,7 @@ def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     trial = trials.Trial([str(ROOT / "minos")], "system.yaml", arguments.work, out, environment, directory)
 
     def is_found() -> bool:
-        latest = {entry["run"]: entry for entry in trials.journal(out, "finding")}
-        findings = [trial.finding(entry, out) for entry in latest.values()]
+        findings = [trial.finding(entry, out) for entry in results.latest(trials.journal(out, "finding"))]
         trial.found, trial.unrelated = results.judge(store, findings, arguments.work)
         return bool(trial.found)
 

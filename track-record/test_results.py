@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from results import Result, is_the_bug, judge, judged_again, outcome, table, upgraded
+from results import Result, is_the_bug, judge, judged_again, latest, outcome, table, upgraded
 from stores import Problem, Row, Store, read_rows
 
 ROWS = read_rows()
@@ -108,6 +108,11 @@ class ResultsTest(unittest.TestCase):
         blind = searched(CONTROL, LOSS | {"nodes": 3})
         self.assertEqual("0 of 1", self.score(found, blind))
         self.assertEqual("1 of 1", self.score(found, blind, searched(CONTROL)))
+
+    def test_a_crash_does_not_hide_the_bug_in_the_same_episode(self) -> None:
+        loss, crash = LOSS | {"run": "episode-1"}, CRASH | {"run": "episode-1"}
+        replayed, later = loss | {"replays": 3}, loss | {"run": "episode-2"}
+        self.assertEqual([replayed, crash, later], latest([loss, crash, replayed, later]))
 
     def test_a_row_that_was_not_searched_is_no_miss(self) -> None:
         text = table([ETCD, with_one_set_aside()["rocksdb-6949"]], [searched(ETCD.subject, LOSS), searched(CONTROL)])
