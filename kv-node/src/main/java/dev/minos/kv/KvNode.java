@@ -137,8 +137,7 @@ public final class KvNode implements AutoCloseable {
             if (!data.hasBeenUp() && hasOthers && self.part() != Peer.Part.LISTENER) {
                 refuseCertificate(unfit);
             }
-            Identities identities = new Identities(data.identities());
-            identities.record(self.id(), data.incarnation());
+            Identities identities = identities(config);
             ClusterIdentity cluster = new ClusterIdentity(
                     self.id(),
                     data.incarnation(),
@@ -192,6 +191,16 @@ public final class KvNode implements AutoCloseable {
                     .addKeyValue("data", config.data())
                     .log("started");
             return new KvNode(config, this, peers, started, listening);
+        }
+
+        private Identities identities(NodeConfig config) throws StartException {
+            try {
+                Identities identities = new Identities(data.identities());
+                identities.record(config.self().id(), data.incarnation());
+                return identities;
+            } catch (IOException e) {
+                throw failed(Stage.DATA_DIRECTORY, e, config);
+            }
         }
 
         /** Only a voter among other members opens Raft connections. As a follower, it could look healthy without them. */

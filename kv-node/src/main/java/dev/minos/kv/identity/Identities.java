@@ -2,7 +2,6 @@ package dev.minos.kv.identity;
 
 import dev.minos.kv.internal.support.DurableFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,8 +23,7 @@ public final class Identities {
     public Identities(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            Properties stored = new Properties();
-            stored.load(new StringReader(Files.readString(file)));
+            Properties stored = DurableFiles.readProperties(file);
             stored.stringPropertyNames().forEach(id -> known.put(id, stored.getProperty(id)));
         }
     }

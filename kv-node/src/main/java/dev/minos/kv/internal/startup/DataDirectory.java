@@ -8,12 +8,10 @@ import dev.minos.kv.store.Position;
 import dev.minos.kv.store.StoreDump;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -233,12 +231,16 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     @Override
+    public boolean hasRunInCluster() {
+        return hasBeenUp() && cluster() != null;
+    }
+
+    @Override
     public boolean holdsOnlyBackup(long snapshotIndex) {
         // A backup stays at its own index if the clock is behind it, or if an older build chose no restore index.
         Position snapshot = new Position(1, snapshotIndex);
         boolean mayHaveStayed = StoreDump.moved(snapshot, restoreIndex()).equals(snapshot);
-        boolean hasRunInCluster = hasBeenUp() && cluster() != null;
-        return backup() != null && (snapshotIndex == restoreIndex() || (mayHaveStayed && !hasRunInCluster));
+        return backup() != null && (snapshotIndex == restoreIndex() || (mayHaveStayed && !hasRunInCluster()));
     }
 
     private synchronized void update(String name, String value) throws IOException {
@@ -343,8 +345,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
             write(file, fresh);
             return fresh;
         }
-        Properties properties = new Properties();
-        properties.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
+        Properties properties = DurableFiles.readProperties(file);
         String format = properties.getProperty("format", "?");
         String owner = properties.getProperty("id", "?");
         if (!List.of("1", "2", "3", FORMAT).contains(format)) {

@@ -13,6 +13,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -150,6 +151,43 @@ final class DamagedDataIT {
             Files.createDirectory(home);
         });
         isRefused("the snapshots", "no snapshot covers", home -> DataFiles.delete(home.resolve("sm")));
+    }
+
+    @Test
+    void aFileOfPropertiesThatCannotBeParsedIsNamed() throws Exception {
+        host = TestNode::runEmbedded;
+        for (String name : List.of("node.properties", "identities.properties")) {
+            Path fromGroup = Path.of("../..", name);
+            isRefused(
+                    name,
+                    name + ": the text is not UTF-8",
+                    home -> Files.write(home.resolve(fromGroup), new byte[] {-1, -2}));
+            isRefused(
+                    name,
+                    name + ": the text has a malformed escape sequence",
+                    home -> Files.writeString(home.resolve(fromGroup), "id=\\uZZ"));
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aFounderThatHasLostItsLogDoesNotLeadWithoutThoseThatJoined() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.join("n2", "n1");
+            cluster.awaitJoined("n2");
+            cluster.stop(cluster.ids());
+            Path home = group(cluster.data("n1"));
+            for (String name : List.of("current", "applied", "sm", "live")) {
+                DataFiles.delete(home.resolve(name));
+            }
+            Files.createDirectory(home.resolve("current"));
+
+            cluster.launchAlone("n1");
+
+            assertFalse(comesUp(cluster, "the founder"), () -> cluster.status("n1"));
+            assertEquals(65, cluster.awaitExit("n1"));
+            assertTrue(cluster.output("n1").contains("list of members"), cluster.output("n1"));
+        }
     }
 
     @Test
