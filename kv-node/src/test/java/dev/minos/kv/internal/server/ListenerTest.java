@@ -77,6 +77,8 @@ final class ListenerTest {
             Socket established = connect(listener);
             assertEquals("200", ask(established, Priority.CLIENT));
             Socket silent = connect(listener);
+            // Only the oldest are evicted, and the other I/O thread could register later connections first.
+            awaitMetric("minos_connections 2.0");
             for (int i = 0; i < 120; i++) {
                 connect(listener);
             }
