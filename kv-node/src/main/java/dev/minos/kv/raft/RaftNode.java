@@ -117,17 +117,16 @@ public final class RaftNode implements AutoCloseable {
         for (int i = 0; i < keys.number(); i++) {
             machines.put(keys.id(i), maker.apply(keys.id(i)));
         }
-        List<RaftPeer> members = peers.stream()
-                .filter(peer -> peer.part() != Peer.Part.ACQUAINTANCE)
-                .map(Peer::toRaft)
-                .toList();
         for (RaftGroupId id : machines.keySet()) {
-            String mended = LogCheck.run(
-                    directory(settings, id), snapshot -> identity.mayHaveNewGroup(snapshot, members.size()));
+            String mended = LogCheck.run(directory(settings, id), identity.record()::holdsOnlyBackup);
             if (mended != null) {
                 log.warn("{}", mended);
             }
         }
+        List<RaftPeer> members = peers.stream()
+                .filter(peer -> peer.part() != Peer.Part.ACQUAINTANCE)
+                .map(Peer::toRaft)
+                .toList();
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);
         RaftServer server = server(settings, new Peer(self.id(), bound, null), members, machines, observers);
         try {

@@ -162,18 +162,6 @@ public final class ClusterIdentity {
         return disks == null || disks.all().keySet().stream().allMatch(self::equals);
     }
 
-    /**
-     * Whether a group without a log may never have stored any members, so that it can start with those of the command line.
-     * A sole founder that others have joined has led every group, and would lead it again without them.
-     *
-     * @param snapshotIndex negative if the group has no snapshot
-     * @param initialMembers how many members the group would start with
-     */
-    public boolean mayHaveNewGroup(long snapshotIndex, int initialMembers) {
-        boolean isJoinedFounder = initialMembers == 1 && record.hasRunInCluster() && !knowsNoOther();
-        return !isJoinedFounder && (snapshotIndex < 0 || record.holdsOnlyBackup(snapshotIndex));
-    }
-
     private boolean knows(String other) {
         return disks == null || vouched.contains(other) || disks.all().containsValue(other);
     }

@@ -33,11 +33,6 @@ public interface ClusterRecord {
         return 0;
     }
 
-    /** Whether the node has completed a start, and has learned the identity of its cluster. */
-    default boolean hasRunInCluster() {
-        return false;
-    }
-
     /** Whether a group that has a snapshot and no later entry holds only a backup, which lists no members. */
     default boolean holdsOnlyBackup(long snapshotIndex) {
         return false;

@@ -32,15 +32,15 @@ public final class LogCheck {
     /**
      * Mends what an interrupted write left behind.
      *
-     * @param mayBeNew whether the group may never have stored members, given the index of its snapshot or -1
+     * @param holdsOnlyBackup whether the snapshot with a given index is the one that a restore made
      * @return what was mended, in a sentence; null when all was well
      * @throws IOException in one sentence, when the group's data is damaged or incomplete
      */
-    public static @Nullable String run(Path group, LongPredicate mayBeNew) throws IOException {
-        return Files.isDirectory(group) ? new LogCheck(group).run(mayBeNew) : null;
+    public static @Nullable String run(Path group, LongPredicate holdsOnlyBackup) throws IOException {
+        return Files.isDirectory(group) ? new LogCheck(group).run(holdsOnlyBackup) : null;
     }
 
-    private @Nullable String run(LongPredicate mayBeNew) throws IOException {
+    private @Nullable String run(LongPredicate holdsOnlyBackup) throws IOException {
         SnapshotDirectory.finishExchange(group);
         Path current = group.resolve("current");
         long applied = AppliedMark.read(group);
@@ -66,7 +66,7 @@ public final class LogCheck {
         }
         if (!MembersCopy.hasOriginal(current)) {
             boolean hasLog = lastIndex >= Math.max(0, snapshot);
-            boolean neverHadMembers = MembersCopy.showsNone(current) || mayBeNew.test(snapshot);
+            boolean neverHadMembers = snapshot < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot);
             if (hasLog ? !listsMembers(files) : !neverHadMembers) {
                 // Ratis would take the members of the command line, which may be this node alone.
                 throw new IOException("the list of members in " + current + " is missing" + ADVICE);

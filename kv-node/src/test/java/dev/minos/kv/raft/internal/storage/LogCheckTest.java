@@ -90,7 +90,7 @@ final class LogCheckTest {
 
     private void check(byte[] bytes) throws IOException {
         Files.write(open, bytes);
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
     }
 
     private byte[] padded(byte[] bytes) {
@@ -126,7 +126,7 @@ final class LogCheckTest {
     void aSnapshotDoesNotReplaceTheListOfMembers() throws IOException {
         Files.delete(group.resolve("current/raft-meta.conf"));
         Files.createDirectories(group.resolve("sm/snapshot.2_9"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
         assertTrue(String.valueOf(refused.getMessage()).contains("list of members"), refused.getMessage());
 
         // This log ends before the snapshot, so its members may be outdated.
@@ -141,7 +141,7 @@ final class LogCheckTest {
         Files.delete(group.resolve("current/raft-meta.conf"));
         Files.createDirectories(group.resolve("sm/snapshot.2_9"));
         Files.createFile(group.resolve("current/raft-meta.tmp"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
         assertTrue(String.valueOf(refused.getMessage()).contains("list of members"), refused.getMessage());
     }
 
@@ -153,11 +153,11 @@ final class LogCheckTest {
         assertNull(LogCheck.run(group, index -> index == 9));
         // Any other snapshot came with members. That nothing is marked as applied proves nothing, since the mark is not
         // synced.
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
 
         MembersCopy.open(group.resolve("current"));
         AppliedMark.open(group).advance(new Position(2, 9));
-        assertNull(LogCheck.run(group, index -> index < 0));
+        assertNull(LogCheck.run(group, index -> false));
 
         Files.delete(group.resolve("current/raft-meta.tmp"));
         assertNull(LogCheck.run(group, index -> index <= 9));
@@ -219,7 +219,7 @@ final class LogCheckTest {
         Files.write(open, padded(torn));
         IOException refused = assertThrows(IOException.class, this::readByRatis);
         assertTrue(String.valueOf(refused.getMessage()).contains("Log entry corrupted"), refused.getMessage());
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         assertEquals(LAST + 1, readByRatis());
     }
 
@@ -275,16 +275,16 @@ final class LogCheckTest {
     void aLogWithoutItsBeginNeedsTheSnapshotThatReplacedIt() throws IOException {
         Files.write(open, log);
         Files.move(open, group.resolve("current/log_3-5"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
         assertTrue(String.valueOf(refused.getMessage()).contains("begins at index 3"), refused.getMessage());
         Files.createDirectories(group.resolve("sm/snapshot.1_2"));
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
     }
 
     @Test
     void aSnapshotMayReplaceTheWholeLog() throws IOException {
         Files.createDirectories(group.resolve("sm/snapshot.1_5"));
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
     }
 
     @Test
@@ -293,9 +293,9 @@ final class LogCheckTest {
         Files.write(group.resolve("current/log_0-2"), log);
         Files.move(open, group.resolve("current/log_inprogress_3"));
         Files.createDirectories(group.resolve("sm/snapshot.1_5"));
-        assertNull(LogCheck.run(group, index -> index < 0));
+        assertNull(LogCheck.run(group, index -> false));
         Files.createDirectories(group.resolve("sm/snapshot.2_6"));
-        assertNotNull(LogCheck.run(group, index -> index < 0));
+        assertNotNull(LogCheck.run(group, index -> false));
         assertEquals(List.of(), LogFiles.in(group.resolve("current")).segments());
     }
 
@@ -304,10 +304,10 @@ final class LogCheckTest {
         Files.write(open, log);
         Path aside = group.resolve("sm.tmp.20261220_1");
         Files.createDirectories(aside.resolve("snapshot.1_4"));
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         assertEquals(4, SnapshotDirectory.newestIndex(group.resolve("sm")));
         Files.createDirectories(aside.resolve("snapshot.1_3"));
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         assertEquals(4, SnapshotDirectory.newestIndex(group.resolve("sm")));
         assertFalse(Files.exists(aside));
     }
@@ -315,7 +315,7 @@ final class LogCheckTest {
     @Test
     void aLogThatIsGoneIsNoEmptyOne() throws IOException {
         Files.delete(group.resolve("current/raft-meta"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
         assertTrue(String.valueOf(refused.getMessage()).contains("is missing, though"), refused.getMessage());
     }
 
@@ -323,7 +323,7 @@ final class LogCheckTest {
     void aListOfMembersThatCannotBeReadIsRefused() throws IOException {
         Files.write(open, log);
         Files.write(group.resolve("current/raft-meta.conf"), new byte[] {1, 2, 3});
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
     }
 
     @Test

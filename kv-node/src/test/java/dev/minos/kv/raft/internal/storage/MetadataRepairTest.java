@@ -46,7 +46,7 @@ final class MetadataRepairTest {
     }
 
     private LogEntryProto afterARestart() throws IOException {
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         MembersCopy.open(current);
         return LogEntryProto.parseFrom(Files.readAllBytes(original));
     }
@@ -81,7 +81,7 @@ final class MetadataRepairTest {
         MembersCopy.open(current);
         VoteFileTest.openWithRatis(group).close();
         Files.write(original, new byte[0]);
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
     }
 
     @Test
@@ -99,7 +99,7 @@ final class MetadataRepairTest {
     void aFirstListThatCouldNotBeWrittenIsDiscarded() throws IOException {
         MembersCopy.open(current);
         Files.write(original, new byte[0]);
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         assertFalse(Files.exists(original));
     }
 
@@ -110,18 +110,18 @@ final class MetadataRepairTest {
         assertEquals(OLD, afterARestart());
         Files.write(original, new byte[0]);
         Files.write(current.resolve("raft-meta.tmp"), new byte[0]);
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> index < 0));
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
     }
 
     @Test
     void anEmptyVoteIsDiscardedOnlyIfTheGroupNeverStarted() throws IOException {
         Path vote = Files.createFile(current.resolve("raft-meta"));
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         assertFalse(Files.exists(vote));
 
         Files.createFile(vote);
         AppliedMark.open(group);
-        LogCheck.run(group, index -> index < 0);
+        LogCheck.run(group, index -> false);
         assertTrue(Files.exists(vote));
     }
 }
