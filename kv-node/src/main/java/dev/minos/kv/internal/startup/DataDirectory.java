@@ -231,16 +231,12 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     @Override
-    public boolean hasRunInCluster() {
-        return hasBeenUp() && cluster() != null;
-    }
-
-    @Override
     public boolean holdsOnlyBackup(long snapshotIndex) {
         // A backup stays at its own index if the clock is behind it, or if an older build chose no restore index.
         Position snapshot = new Position(1, snapshotIndex);
         boolean mayHaveStayed = StoreDump.moved(snapshot, restoreIndex()).equals(snapshot);
-        return backup() != null && (snapshotIndex == restoreIndex() || (mayHaveStayed && !hasRunInCluster()));
+        boolean hasRunInCluster = hasBeenUp() && cluster() != null;
+        return backup() != null && (snapshotIndex == restoreIndex() || (mayHaveStayed && !hasRunInCluster));
     }
 
     private synchronized void update(String name, String value) throws IOException {

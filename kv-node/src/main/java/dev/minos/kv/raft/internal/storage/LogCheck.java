@@ -66,7 +66,8 @@ public final class LogCheck {
         }
         if (!MembersCopy.hasOriginal(current)) {
             boolean hasLog = lastIndex >= Math.max(0, snapshot);
-            boolean neverHadMembers = snapshot < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot);
+            boolean neverHadMembers = !MembersCopy.hasHadMembers(current)
+                    && (snapshot < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot));
             if (hasLog ? !listsMembers(files) : !neverHadMembers) {
                 // Ratis would take the members of the command line, which may be this node alone.
                 throw new IOException("the list of members in " + current + " is missing" + ADVICE);

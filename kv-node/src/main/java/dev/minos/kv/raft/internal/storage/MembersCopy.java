@@ -29,6 +29,9 @@ public final class MembersCopy {
      */
     private static final String COPY = "raft-meta.tmp";
 
+    /** This empty file shows that the group has stored members. It lies outside Ratis' directory, and older builds ignore it. */
+    private static final String MARK = "has-members";
+
     /** The copy of a group that has not stored any members yet. */
     private static final LogEntryProto NONE = LogEntryProto.newBuilder()
             .setIndex(-1)
@@ -63,6 +66,10 @@ public final class MembersCopy {
             stored = members;
         }
         repair(current);
+        if (hasOriginal(current) && !hasHadMembers(current)) {
+            Path mark = Files.createFile(current.resolveSibling(MARK));
+            DurableFiles.sync(mark.resolveSibling("."));
+        }
     }
 
     /**
@@ -88,6 +95,11 @@ public final class MembersCopy {
     /** After {@link #repair}, whether Ratis will find a list of members in its file. */
     static boolean hasOriginal(Path current) {
         return Files.exists(current.resolve(ORIGINAL));
+    }
+
+    /** False also for a group that only builds before 0.7.0 have run. */
+    static boolean hasHadMembers(Path current) {
+        return Files.exists(current.resolveSibling(MARK));
     }
 
     /** Whether an intact copy shows that the group has never stored any members. */

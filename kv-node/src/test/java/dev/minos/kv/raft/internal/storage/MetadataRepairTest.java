@@ -114,6 +114,23 @@ final class MetadataRepairTest {
     }
 
     @Test
+    void onlyAGroupThatHasStoredMembersNeedsThem() throws IOException {
+        MembersCopy.open(current);
+        Files.delete(current.resolve("raft-meta.tmp"));
+        LogCheck.run(group, index -> false);
+
+        Files.write(original, OLD.toByteArray());
+        MembersCopy.open(current);
+        Files.delete(original);
+        Files.delete(current.resolve("raft-meta.tmp"));
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> true));
+
+        // A start that finds no members writes a copy that says so.
+        MembersCopy.open(current);
+        assertThrows(IOException.class, () -> LogCheck.run(group, index -> true));
+    }
+
+    @Test
     void anEmptyVoteIsDiscardedOnlyIfTheGroupNeverStarted() throws IOException {
         Path vote = Files.createFile(current.resolve("raft-meta"));
         LogCheck.run(group, index -> false);
