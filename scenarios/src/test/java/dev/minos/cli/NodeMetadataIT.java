@@ -52,12 +52,13 @@ final class NodeMetadataIT {
         assertPasses(directory, """
                 name: hang
                 description: The disk of a follower hangs during an election.
-                nodes: 3
-                workload: {keys: 3, clients: [{count: 3, rate: 30, mix: {write: 1, consistent-read: 1}}]}
+                # With three nodes, the election would need the old leader, which could win it again.
+                nodes: 5
+                workload: {keys: 3, clients: [{count: 5, rate: 18, mix: {write: 1, consistent-read: 1}}]}
                 warm-up: 2s
                 plan:
                   - '0s +5s slow-fsync follower-1 16s'
-                  - 'with 100ms +1ms kill first-leader'
+                  - 'with 100ms +4s kill first-leader'
                 reach: failover
                 quiet: 1s
                 expect: {consistent: linearizable}
