@@ -14,18 +14,22 @@ import dev.minos.kv.internal.startup.DataDirectory;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.internal.startup.Introduction;
 import dev.minos.kv.internal.startup.Joining;
+import dev.minos.kv.internal.startup.Quarantine;
 import dev.minos.kv.internal.startup.StartFailure;
 import dev.minos.kv.internal.startup.StartFailure.Stage;
+import dev.minos.kv.internal.startup.VolumeWatch;
 import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.NodeStatus;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.RaftSettings;
+import dev.minos.kv.raft.internal.storage.LogCheck;
 import dev.minos.kv.security.Tokens;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +39,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,6 +118,7 @@ public final class KvNode implements AutoCloseable {
         private @Nullable Introduction introduction;
         private @Nullable HttpServer http;
         private @Nullable RaftFailpoints failpoints;
+        private @Nullable VolumeWatch volume;
         private volatile @Nullable RaftNode raft;
 
         Parts(DataDirectory data, ExecutorService executor) {
@@ -123,6 +129,12 @@ public final class KvNode implements AutoCloseable {
         KvNode start(NodeConfig config, Peer bound, Ending ending)
                 throws StartException, IOException, InterruptedException {
             Peer self = config.self();
+            Quarantine quarantine = new Quarantine(config.data(), ending);
+            try {
+                quarantine.requireNone();
+            } catch (DataDirectory.UnusableException | IOException e) {
+                throw failed(Stage.DATA_DIRECTORY, e, config);
+            }
             PeerHttp peers;
             try {
                 tokens = config.security().openTokens();
@@ -134,7 +146,7 @@ public final class KvNode implements AutoCloseable {
             String unfit =
                     config.security().checkCertificate(InstantSource.system().instant());
             boolean hasOthers = config.peers().size() > 1 || !config.join().isEmpty();
-            if (!data.hasBeenUp() && hasOthers && self.part() != Peer.Part.LISTENER) {
+            if (!data.isAdmitted() && hasOthers && self.part() != Peer.Part.LISTENER) {
                 refuseCertificate(unfit);
             }
             Identities identities = identities(config);
@@ -159,22 +171,18 @@ public final class KvNode implements AutoCloseable {
             }
             failpoints = config.failpoints() == null ? null : RaftFailpoints.open(config.failpoints());
             RaftSettings settings = settings(config, data, failpoints);
-            if (data.hasBeenUp() || (data.backup() != null && data.cluster() == null)) {
-                RaftNode.requireData(settings);
-            }
             DataDirectory.createPrivate(data.raft());
-            boolean isFounder = data.isFoundedBy(ids(config.peers()));
             RaftNode started = RaftNode.start(
                     settings,
                     self,
                     bound.raft(),
                     admission.initialPeers(config.peers()),
-                    isFounder,
                     executor,
-                    ending,
+                    quarantine,
                     cluster);
             raft = started;
-            data.markUp();
+            volume = new VolumeWatch(config.data(), permanentFiles(started), ending);
+            volume.start();
             // After the first start, only the log tells who the members are.
             if (!started.isAlone() && !isLearner(self)) {
                 refuseCertificate(unfit);
@@ -191,6 +199,14 @@ public final class KvNode implements AutoCloseable {
                     .addKeyValue("data", config.data())
                     .log("started");
             return new KvNode(config, this, peers, started, listening);
+        }
+
+        private List<Path> permanentFiles(RaftNode started) {
+            Stream<Path> votes = started.groups().stream()
+                    .map(group ->
+                            group.division().getRaftStorage().getStorageDir().getRoot())
+                    .map(directory -> LogCheck.voteFile(directory.toPath()));
+            return Stream.concat(Stream.of(data.properties()), votes).toList();
         }
 
         private Identities identities(NodeConfig config) throws StartException {
@@ -281,7 +297,7 @@ public final class KvNode implements AutoCloseable {
         @Override
         public void close() throws IOException {
             IOException failed = new IOException("the node did not stop cleanly");
-            closeAll(failed, http, introduction, raft, failpoints, tokens, executor::shutdownNow, data);
+            closeAll(failed, volume, http, introduction, raft, failpoints, tokens, executor::shutdownNow, data);
             if (failed.getSuppressed().length > 0) {
                 throw failed;
             }

@@ -117,15 +117,15 @@ final class BackupIT {
                 restored.launchAmong(id, restored.node(id), unreachable.node(other));
             }
             for (String id : restored.ids()) {
-                restored.await(
-                        id + " to start", () -> Files.exists(restored.data(id).resolve("up")));
+                restored.await(id + " to start", () -> restored.status(id).contains("\"role\""));
             }
             restored.stop(restored.ids());
 
-            // 0.5.0 wrote no copy of the members, and Ratis deletes it at each start.
+            DataFiles.makeAsOlderBuild(restored.data("n1"));
+            // 0.5.0 stored no members before the first election, and no copy of them.
             try (Stream<Path> groups = Files.list(restored.data("n1").resolve("raft"))) {
                 for (Path group : groups.toList()) {
-                    assertFalse(Files.exists(group.resolve("current/raft-meta.conf")));
+                    Files.delete(group.resolve("current/raft-meta.conf"));
                     Files.delete(group.resolve("current/raft-meta.tmp"));
                 }
             }

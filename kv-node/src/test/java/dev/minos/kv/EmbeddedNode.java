@@ -108,8 +108,18 @@ public final class EmbeddedNode implements NodeRun {
     private final class Ended implements Ending {
         @Override
         public void broken(String why) {
-            if (ending.complete(ExitCode.BROKEN)) {
+            end(ExitCode.BROKEN, why);
+        }
+
+        @Override
+        public void wrong(String why) {
+            end(ExitCode.DATA, why);
+        }
+
+        private synchronized void end(ExitCode code, String why) {
+            if (!ending.isDone()) {
                 errors.write(why + "\n");
+                ending.complete(code);
             }
         }
 

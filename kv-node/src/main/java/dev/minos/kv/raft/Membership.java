@@ -1,6 +1,7 @@
 package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
+import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.internal.support.Daemons;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +54,7 @@ public final class Membership {
     private static final int HEIRS = 2;
 
     private static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(1500);
+    private static final Duration RECORDING_WAIT = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftServer server;
@@ -137,31 +140,52 @@ public final class Membership {
         Join join = new Join(peer, joins);
         lastJoin = join;
         join.start(
-                complete -> change(
+                (complete, disk) -> change(
                         current,
                         peer.part() == Peer.Part.LISTENER
-                                ? current.listening(complete.toRaft())
-                                : current.voting(complete.toRaft())),
+                                ? current.listening(Disks.with(complete.toRaft(), disk))
+                                : current.voting(Disks.with(complete.toRaft(), disk))),
                 () -> members().has(peer.id()));
         return timed(join.result());
     }
 
     /** Only the member's own disk may take its place: another one would have forgotten its votes. */
     private CompletableFuture<Void> move(RaftPeer from, RaftPeer to) {
+        InetSocketAddress address = Peer.address(joins.addresses().raft(to));
+        if (!Disks.allows(from, joins.identity().diskAt(from.getId().toString(), address, joins.tls()))) {
+            return refused("member " + from.getId() + " has another disk than the node at " + Peer.hostAndPort(address)
+                    + ": is the right volume mounted? If that disk is lost, remove " + from.getId() + " first");
+        }
         if (from.getAddress().equals(to.getAddress())
                 && Objects.equals(from.getDataStreamAddress(), to.getDataStreamAddress())) {
             Conf current = members();
             return timed(change(current, current));
         }
         boolean isAlone = members().all().count() == 1 && joins.addresses().isMoving();
-        if (!isAlone && !runsAt(to, Peer.address(joins.addresses().raft(to)))) {
+        if (!isAlone && !runsAt(to, address)) {
             return refused("member " + from.getId() + " already exists at " + from.getAddress()
                     + ", and does not respond with its data at "
                     + joins.addresses().raft(to)
                     + "; check --advertise-raft and its certificate, or remove it and give the new node another id");
         }
         Conf current = members();
-        return timed(change(current, current.replacing(to)));
+        return timed(change(current, current.updating(peer -> peer.getId().equals(to.getId()) ? to : peer)));
+    }
+
+    /** Records the disks of members that have none. It waits for a moment, so that other changes do not find the group busy. */
+    synchronized void recordDisks(Map<String, String> disks) {
+        if (runningJoin() != null) {
+            return;
+        }
+        Conf current = members();
+        Conf next = current.updating(peer ->
+                Disks.of(peer) == null ? Disks.with(peer, disks.get(peer.getId().toString())) : peer);
+        change(current, next)
+                .thenRun(() ->
+                        log.atInfo().addKeyValue("members", disks.keySet()).log("disks recorded"))
+                .exceptionally(triedAgainLater -> null)
+                .completeOnTimeout(null, RECORDING_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private boolean runsAt(RaftPeer member, InetSocketAddress address) {
@@ -211,18 +235,15 @@ public final class Membership {
         return keepsQuorum
                 .thenComposeAsync(
                         keeps -> keeps
-                                ? removeIfUnmoved(current, next)
+                                ? removeIfUnchanged(current, id)
                                 : busy(tooFew + "; remove those that are down or stalled first"),
                         Daemons.BLOCKING)
                 .thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
     }
 
-    /** Ratis compares only ids, so a list from before a move would undo it. */
-    private synchronized CompletableFuture<Void> removeIfUnmoved(Conf current, Conf next) {
-        return members().voters().get(0).getPriority()
-                        == current.voters().get(0).getPriority()
-                ? timed(change(current, next))
-                : busy("a member's address has just changed; try again");
+    /** Ratis compares only ids, so a list from before a move or a record of disks would undo it. */
+    private synchronized CompletableFuture<Void> removeIfUnchanged(Conf checked, String id) {
+        return timed(change(checked, members().without(id)));
     }
 
     /** Transfers the leadership to another member, if that keeps up with the log. */
@@ -243,7 +264,7 @@ public final class Membership {
     }
 
     /** Ratis rejects all writes meanwhile. */
-    private CompletableFuture<Void> transferNow(String id) {
+    private synchronized CompletableFuture<Void> transferNow(String id) {
         return transfer(RaftPeerId.valueOf(id), check.delays().limit().multipliedBy(2))
                 .exceptionallyCompose(thrown -> {
                     Throwable failure = Failure.unwrap(thrown);
@@ -368,9 +389,9 @@ public final class Membership {
             return new Conf(without(voters, id), without(listeners, id));
         }
 
-        /** Ratis ignores a change of addresses alone, but not of priorities. They stay equal, and so have no effect. */
-        Conf replacing(RaftPeer moved) {
-            UnaryOperator<RaftPeer> next = peer -> ranked(peer.getId().equals(moved.getId()) ? moved : peer, 1);
+        /** Ratis ignores a change of addresses or disks alone, but not of priorities. They stay equal, and so have no effect. */
+        Conf updating(UnaryOperator<RaftPeer> update) {
+            UnaryOperator<RaftPeer> next = peer -> ranked(update.apply(peer), 1);
             return new Conf(
                     voters.stream().map(next).toList(),
                     listeners.stream().map(next).toList());

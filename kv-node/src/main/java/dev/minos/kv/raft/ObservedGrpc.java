@@ -7,6 +7,7 @@ import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.BacklogCheck;
 import dev.minos.kv.raft.internal.transport.BeforeSnapshots;
+import dev.minos.kv.raft.internal.transport.DiskCheck;
 import dev.minos.kv.raft.internal.transport.FlushBeforeAck;
 import dev.minos.kv.raft.internal.transport.LeaderRequests;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
@@ -30,7 +31,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 /**
  * Ratis' gRPC transport, with every append reply passed to the {@link ReadIndex} of its group, and every snapshot that
  * is sent to its {@code Transfers} and through {@code ChunkBuffers}. What comes from other members passes guards
- * against other clusters and against bugs in Ratis: {@link ClusterCheck}, {@link RecipientCheck},
+ * against other clusters, wrong disks and bugs in Ratis: {@link ClusterCheck}, {@link RecipientCheck}, {@link DiskCheck},
  * {@link SerializingInterceptor}, {@link FlushBeforeAck}, {@link BeforeSnapshots}, {@code OvertakenEntries}. Ratis
  * makes this object itself, from the class name in its configuration; its settings come in the {@link Parameters}.
  */
@@ -38,7 +39,7 @@ public final class ObservedGrpc implements RpcType {
     private static final String OBSERVERS = "minos.observers";
 
     /** Hands the groups' read indexes to the transport of one server, and its certificates. */
-    static Parameters parameters(Observers observers, RaftSettings settings) {
+    static Parameters parameters(Observers observers, RaftSettings settings, DiskCheck disk) {
         Parameters parameters = new Parameters();
         settings.interference().prepare(parameters);
         GrpcServices.Customizer interfering = GrpcConfigKeys.Server.servicesCustomizer(parameters);
@@ -49,16 +50,17 @@ public final class ObservedGrpc implements RpcType {
             // What is added last sees a message first.
             NettyServerBuilder guarded = builder.intercept(
                             new BeforeSnapshots(observers::temporary, observers::isLoadingSnapshot))
+                    .intercept(new LeaderRequests(observers))
+                    .intercept(disk)
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
                     .intercept(new Strain.Marking(observers))
                     .intercept(new FlushBeforeAck(observers::log))
-                    .intercept(new LeaderRequests(observers))
                     .intercept(new BacklogCheck(observers))
                     .intercept(observers.abstention())
                     .intercept(new RecipientCheck(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))
                     .addService(NodeProbe.service(observers.identity()))
-                    .intercept(new ClusterCheck(observers.identity(), observers::address));
+                    .intercept(new ClusterCheck(observers.identity(), observers::member, observers::called));
         });
         Tls tls = settings.tls();
         if (tls != null) {
@@ -80,7 +82,7 @@ public final class ObservedGrpc implements RpcType {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 observers.server(server);
-                return new StampingRpc(super.newRaftServerRpc(server), observers.identity());
+                return new StampingRpc(super.newRaftServerRpc(server), observers.identity(), observers::member);
             }
 
             @Override

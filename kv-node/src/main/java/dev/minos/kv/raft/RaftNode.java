@@ -1,18 +1,23 @@
 package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.KvStateMachine;
+import dev.minos.kv.raft.internal.group.NewFounder;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.raft.internal.group.RatisKeys;
+import dev.minos.kv.raft.internal.storage.GroupCreation;
 import dev.minos.kv.raft.internal.storage.LogCheck;
 import dev.minos.kv.raft.internal.task.AddressTracker;
 import dev.minos.kv.raft.internal.task.Balancer;
+import dev.minos.kv.raft.internal.task.DiskRecorder;
 import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
 import dev.minos.kv.raft.internal.task.FirstElectionBackoff;
 import dev.minos.kv.raft.internal.task.IdentityAgreement;
 import dev.minos.kv.raft.internal.task.Watchdog;
+import dev.minos.kv.raft.internal.transport.DiskCheck;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
@@ -22,30 +27,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupManagementRequest;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,37 +68,24 @@ public final class RaftNode implements AutoCloseable {
     private final AtomicBoolean isStopping;
 
     /**
-     * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster
-     * @param isFounder whether these are the members with which this node founded its cluster
+     * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster. After the
+     *     first start, only their addresses count.
+     * @param isFounder is ignored, because the first start stores the members
      * @param executor continues reads and writes that have completed
      */
     public static RaftNode start(
             RaftSettings settings, Peer self, List<Peer> peers, boolean isFounder, Executor executor, Ending ending)
             throws IOException {
         String http = self.http() == null ? "" : Peer.hostAndPort(self.http());
-        return start(settings, self, peers, isFounder, executor, ending, ClusterIdentity.inMemory(self.id(), http));
+        return start(settings, self, self.raft(), peers, executor, ending, ClusterIdentity.inMemory(self.id(), http));
     }
 
-    /** The same for a node that keeps its cluster's identity in its directory. */
-    public static RaftNode start(
-            RaftSettings settings,
-            Peer self,
-            List<Peer> peers,
-            boolean isFounder,
-            Executor executor,
-            Ending ending,
-            ClusterIdentity identity)
-            throws IOException {
-        return start(settings, self, self.raft(), peers, isFounder, executor, ending, identity);
-    }
-
-    /** The same for a node that listens on another address than it advertises. */
+    /** The same for a node that has a directory of its own, and may listen on another address than it advertises. */
     public static RaftNode start(
             RaftSettings settings,
             Peer self,
             InetSocketAddress bound,
             List<Peer> peers,
-            boolean isFounder,
             Executor executor,
             Ending ending,
             ClusterIdentity identity)
@@ -109,32 +94,39 @@ public final class RaftNode implements AutoCloseable {
         // later, the watchdog ends the process.
         ExitUtils.disableSystemExit();
         KeyGroups keys = new KeyGroups(settings.groups());
-        Observers observers = new Observers(identity, keys.id(0));
-        StoreMemory memory = StoreMemory.of(settings.cacheBytes(), settings.groups());
-        Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
-        Function<RaftGroupId, KvStateMachine> maker =
-                id -> new KvStateMachine(settings, memory, observers.of(id), ending::broken);
-        for (int i = 0; i < keys.number(); i++) {
-            machines.put(keys.id(i), maker.apply(keys.id(i)));
-        }
-        for (RaftGroupId id : machines.keySet()) {
-            String mended = LogCheck.run(directory(settings, id), identity.record()::holdsOnlyBackup);
+        List<RaftPeer> members = peers.stream()
+                .filter(peer -> peer.part() != Peer.Part.ACQUAINTANCE)
+                .map(peer -> Disks.with(peer.toRaft(), identity.diskOf(peer.id())))
+                .toList();
+        boolean isFirstStart =
+                !Files.exists(LogCheck.voteFile(directories(settings).get(0)));
+        GroupCreation.runOnce(directories(settings), members, identity.record());
+        for (Path group : directories(settings)) {
+            String mended = LogCheck.run(group);
             if (mended != null) {
                 log.warn("{}", mended);
             }
         }
-        List<RaftPeer> members = peers.stream()
-                .filter(peer -> peer.part() != Peer.Part.ACQUAINTANCE)
-                .map(Peer::toRaft)
-                .toList();
+        Observers observers = new Observers(identity, keys.id(0));
+        StoreMemory memory = StoreMemory.of(settings.cacheBytes(), settings.groups());
+        DiskCheck disk = new DiskCheck(observers, ending);
+        Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
+        for (int i = 0; i < keys.number(); i++) {
+            RaftGroupId id = keys.id(i);
+            machines.put(
+                    id, new KvStateMachine(settings, memory, observers.of(id), ending::broken, () -> disk.elected(id)));
+        }
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);
-        RaftServer server = server(settings, new Peer(self.id(), bound, null), members, machines, observers);
+        RaftServer server = server(
+                self,
+                RatisKeys.of(settings, bound, machines.size() > 1 ? 0 : turn(self, members)),
+                ObservedGrpc.parameters(observers, settings, disk),
+                machines);
         try {
             // Before any group has read the addresses that are in its log: Ratis keeps the first that it hears for a
             // peer, and here that is our view.
             server.getServerRpc().addRaftPeers(others(self, peers));
             server.start();
-            complete(server, members, machines, isFounder ? maker : null);
             replay(machines.values());
             List<KvGroup> groups = new ArrayList<>();
             for (Map.Entry<RaftGroupId, KvStateMachine> entry : machines.entrySet()) {
@@ -152,6 +144,9 @@ public final class RaftNode implements AutoCloseable {
                                 addresses,
                                 settings.tls()),
                         executor));
+            }
+            if (identity.record().backup() == null) {
+                observers.onForeignCall(new NewFounder(groups, isFirstStart, ending));
             }
             return new RaftNode(settings, self, keys, server, memory, groups, observers, ending);
         } catch (IOException | RuntimeException e) {
@@ -184,41 +179,26 @@ public final class RaftNode implements AutoCloseable {
      * @throws IOException in one sentence, when the data of a group is missing
      */
     public static void requireData(RaftSettings settings) throws IOException {
+        for (Path group : directories(settings)) {
+            LogCheck.requireVote(group);
+        }
+    }
+
+    private static List<Path> directories(RaftSettings settings) {
         KeyGroups keys = new KeyGroups(settings.groups());
-        for (int i = 0; i < keys.number(); i++) {
-            Path group = directory(settings, keys.id(i));
-            if (!Files.isDirectory(group) || isEmpty(group)) {
-                throw new IOException("the directory of Raft group " + i + ", " + group
-                        + ", is missing or empty; remove this member and add a new one under another id");
-            }
-        }
+        return IntStream.range(0, keys.number())
+                .mapToObj(i -> settings.directory().resolve(keys.id(i).getUuid().toString()))
+                .toList();
     }
 
-    private static boolean isEmpty(Path directory) throws IOException {
-        try (Stream<Path> children = Files.list(directory)) {
-            return children.findAny().isEmpty();
-        }
-    }
-
-    private static Path directory(RaftSettings settings, RaftGroupId id) {
-        return settings.directory().resolve(id.getUuid().toString());
-    }
-
+    /** Ratis finds the groups in their directories, each with its stored members. */
     private static RaftServer server(
-            RaftSettings settings,
-            Peer self,
-            List<RaftPeer> members,
-            Map<RaftGroupId, KvStateMachine> machines,
-            Observers observers)
+            Peer self, RaftProperties keys, Parameters transport, Map<RaftGroupId, KvStateMachine> machines)
             throws IOException {
-        RaftProperties keys = RatisKeys.of(settings, self.raft(), machines.size() > 1 ? 0 : turn(self, members));
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(self.id()))
-                .setGroup(RaftGroup.valueOf(machines.keySet().iterator().next(), members))
-                // Makes the directory where there is none, and never formats one that is there.
-                .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(keys)
-                .setParameters(ObservedGrpc.parameters(observers, settings))
+                .setParameters(transport)
                 .setStateMachineRegistry(group -> {
                     RatisKeys.forGroups(keys);
                     return Objects.requireNonNull(machines.get(group), "a foreign Raft group");
@@ -241,50 +221,6 @@ public final class RaftNode implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Ratis starts with one new group, and with all that it finds on disk; the rest is made at the first start. Of a group
-     * whose first start was cut short before anybody led it no disk knows the members, and it would never have a leader: it is
-     * made again around what it has, for it may have voted.
-     *
-     * @param maker makes the state of such a group; null on a node that has joined, and whose cluster is to take it in again
-     */
-    private static void complete(
-            RaftServer server,
-            List<RaftPeer> members,
-            Map<RaftGroupId, KvStateMachine> machines,
-            @Nullable Function<RaftGroupId, KvStateMachine> maker)
-            throws IOException {
-        Set<RaftGroupId> found = new HashSet<>();
-        server.getGroupIds().forEach(found::add);
-        ClientId client = ClientId.randomId();
-        long call = 0;
-        for (RaftGroupId id : List.copyOf(machines.keySet())) {
-            boolean isNew = !found.contains(id);
-            boolean isLost =
-                    !isNew && server.getDivision(id).getRaftConf().getAllPeers().isEmpty();
-            if (isLost && maker != null) {
-                require(
-                        server.groupManagement(
-                                GroupManagementRequest.newRemove(client, server.getId(), ++call, id, false, false)),
-                        id);
-                machines.put(id, maker.apply(id)); // The other one is closed.
-            }
-            if (isNew || (isLost && maker != null)) {
-                RaftGroup group = RaftGroup.valueOf(id, members);
-                require(
-                        server.groupManagement(
-                                GroupManagementRequest.newAdd(client, server.getId(), ++call, group, isNew)),
-                        id);
-            }
-        }
-    }
-
-    private static void require(RaftClientReply reply, RaftGroupId id) throws IOException {
-        if (!reply.isSuccess()) {
-            throw new IOException("the Raft group " + id + " could not be created: " + reply.getException());
-        }
-    }
-
     private RaftNode(
             RaftSettings settings,
             Peer self,
@@ -305,6 +241,12 @@ public final class RaftNode implements AutoCloseable {
         this.chores = List.of(
                 agreement,
                 new AddressTracker(server, groups.get(0), addresses(), settings.tls()),
+                new DiskRecorder(
+                        this.groups,
+                        identity,
+                        addresses(),
+                        settings.tls(),
+                        (group, disks) -> group.membership().recordDisks(disks)),
                 new FirstElectionBackoff(
                         server.getProperties(),
                         this.groups.stream()

@@ -1,8 +1,9 @@
 package dev.minos.kv.internal.cluster;
 
+import dev.minos.kv.internal.support.RareWarning;
 import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -11,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -22,31 +24,32 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rejects Raft requests from other clusters before Ratis sees them. Ratis' admin and client services carry no identity
  * and no node uses them, so they are closed. Runs on gRPC's threads.
  */
 public final class ClusterCheck implements ServerInterceptor {
-    private static final Logger log = LoggerFactory.getLogger(ClusterCheck.class);
-    private static final long LOG_NANOS = Duration.ofSeconds(10).toNanos();
-
     private final ClusterIdentity identity;
     private final Members members;
-    private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
+    private final Consumer<ForeignCall> foreign;
+    private final RareWarning refusals = new RareWarning(ClusterCheck.class, "refused a Raft request");
 
     /** The members of each group, according to this node's own configuration. */
     public interface Members {
-        /** A member's Raft address; null if there is no such member. */
+        /** Null if there is no such member. */
         @Nullable
-        String address(RaftGroupId group, RaftPeerId member);
+        RaftPeer find(RaftGroupId group, RaftPeerId member);
     }
 
-    public ClusterCheck(ClusterIdentity identity, Members members) {
+    /** @param namesDisk whether that cluster has recorded a disk for the recipient */
+    public record ForeignCall(UUID cluster, String sender, String recipient, boolean namesDisk) {}
+
+    /** @param foreign is told of each refused request of another cluster */
+    public ClusterCheck(ClusterIdentity identity, Members members, Consumer<ForeignCall> foreign) {
         this.identity = identity;
         this.members = members;
+        this.foreign = foreign;
     }
 
     @Override
@@ -138,6 +141,11 @@ public final class ClusterCheck implements ServerInterceptor {
                 Stamp decoded = Stamp.decode(encoded);
                 stamp = decoded;
                 String refusal = identity.refusal(sender, decoded);
+                UUID theirs = decoded.cluster();
+                if (refusal != null && theirs != null && !theirs.equals(identity.id())) {
+                    String recipient = header.getReplyId().toStringUtf8();
+                    foreign.accept(new ForeignCall(theirs, sender, recipient, Disks.recipient(header) != null));
+                }
                 call.confirms = decoded.cluster() == null || decoded.used() < BuildVersion.FORMAT;
                 accepted = refusal == null && decoded.cluster() != null && decoded.format() >= BuildVersion.FORMAT
                         ? encoded
@@ -150,11 +158,7 @@ public final class ClusterCheck implements ServerInterceptor {
 
         private void refuse(String reason) {
             refused = true;
-            long next = nextLogNanos.get();
-            long now = System.nanoTime();
-            if (now - next >= 0 && nextLogNanos.compareAndSet(next, now + LOG_NANOS)) {
-                log.atWarn().addKeyValue("reason", reason).log("refused a Raft request");
-            }
+            refusals.log(reason);
             call.close(Status.FAILED_PRECONDITION.withDescription(reason), new Metadata());
         }
 
@@ -178,7 +182,7 @@ public final class ClusterCheck implements ServerInterceptor {
             bootstraps = Stream.concat(theirs.getPeersList().stream(), theirs.getListenersList().stream())
                     .noneMatch(peer -> peer.getId().equals(header.getReplyId()));
         }
-        return bootstraps && members.address(group, RaftPeerId.valueOf(header.getReplyId())) != null;
+        return bootstraps && members.find(group, RaftPeerId.valueOf(header.getReplyId())) != null;
     }
 
     /**
@@ -187,7 +191,8 @@ public final class ClusterCheck implements ServerInterceptor {
      */
     private boolean isFromMember(AppendEntriesRequestProto append, RaftGroupId group) {
         ByteString sender = append.getServerRequest().getRequestorId();
-        String address = members.address(group, RaftPeerId.valueOf(sender));
+        RaftPeer member = members.find(group, RaftPeerId.valueOf(sender));
+        String address = member == null ? null : member.getAddress();
         return append.getCommitInfosList().stream()
                 .map(info -> info.getServer())
                 .anyMatch(

@@ -1,6 +1,8 @@
 package dev.minos.kv.internal.cluster;
 
 import dev.minos.kv.identity.Identities;
+import dev.minos.kv.internal.support.RareWarning;
+import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.security.Tls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,10 +11,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +50,7 @@ public final class ClusterIdentity {
     private final Map<String, String> upgraded = new ConcurrentHashMap<>();
 
     private final Map<String, String> httpAddresses = new ConcurrentHashMap<>();
+    private final RareWarning unrecorded = new RareWarning(ClusterIdentity.class, "identities cannot be recorded");
     private volatile Own own;
     private volatile long graceEndNanos = System.nanoTime();
 
@@ -143,17 +148,53 @@ public final class ClusterIdentity {
         return incarnations.stream().anyMatch(other -> !other.equals(incarnation) && knows(other));
     }
 
+    /** The incarnation of this node's disk; null without a node directory, where it changes at each start. */
+    public @Nullable String disk() {
+        return disks == null ? null : incarnation;
+    }
+
+    /** The disk that has introduced itself under an id, or null. */
+    public @Nullable String diskOf(String member) {
+        return disks == null ? null : disks.all().get(member);
+    }
+
+    /** Takes over the disk that the Raft configuration records, which may have replaced another while this node was down. */
+    public void learnDisk(RaftPeer member) {
+        String id = member.getId().toString();
+        String disk = Disks.of(member);
+        try {
+            if (disks != null && disk != null && !id.equals(self) && !disk.equals(diskOf(id))) {
+                disks.forget(id);
+                disks.record(id, disk);
+            }
+        } catch (IOException e) {
+            unrecorded.log(Reasons.ofRootCause(e));
+        }
+    }
+
     /** Whether a member responds at a Raft address, with the disk that it is known by. It blocks for up to 3 s. */
     public boolean runsAt(String member, InetSocketAddress address, @Nullable Tls tls) {
-        String disk = disks == null ? null : disks.all().get(member);
+        String disk = diskOf(member);
+        return probe(member, address, tls)
+                .filter(NodeDescription::holdsData)
+                .filter(node -> disk == null
+                        || (node.disk() == null ? node.incarnations().contains(disk) : disk.equals(node.disk())))
+                .isPresent();
+    }
+
+    /** The disk that responds under an id of this cluster at a Raft address; null if none says so within 3 s. */
+    public @Nullable String diskAt(String member, InetSocketAddress address, @Nullable Tls tls) {
+        return member.equals(self)
+                ? disk()
+                : probe(member, address, tls).map(NodeDescription::disk).orElse(null);
+    }
+
+    private Optional<NodeDescription> probe(String member, InetSocketAddress address, @Nullable Tls tls) {
         try {
             return NodeProbe.ask(address, tls)
-                    .filter(node ->
-                            node.id().equals(member) && node.holdsData() && Objects.equals(node.cluster(), id()))
-                    .filter(node -> disk == null || node.incarnations().contains(disk))
-                    .isPresent();
+                    .filter(node -> node.id().equals(member) && Objects.equals(node.cluster(), id()));
         } catch (IOException unreachable) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -218,7 +259,7 @@ public final class ClusterIdentity {
             return self + " belongs to cluster " + id() + ", and " + sender
                     + " runs a build without cluster identities";
         }
-        String disk = disks == null ? null : disks.all().get(sender);
+        String disk = diskOf(sender);
         boolean isOld =
                 disk == null ? knowsNoOther() && !upgraded.containsKey(sender) : !disk.equals(upgraded.get(sender));
         if (!isOld) {
@@ -230,6 +271,6 @@ public final class ClusterIdentity {
 
     NodeDescription describe() {
         Set<String> known = disks == null ? Set.of() : Set.copyOf(disks.all().values());
-        return new NodeDescription(self, id(), http, record.holdsData(), known, BuildVersion.FORMAT);
+        return new NodeDescription(self, id(), http, record.holdsData(), known, BuildVersion.FORMAT, disk());
     }
 }

@@ -33,8 +33,15 @@ public interface ClusterRecord {
         return 0;
     }
 
-    /** Whether a group that has a snapshot and no later entry holds only a backup, which lists no members. */
-    default boolean holdsOnlyBackup(long snapshotIndex) {
+    /** Whether the storage of every Raft group has been created. From then on, a group without files has lost them. */
+    default boolean hasGroups() {
+        return false;
+    }
+
+    default void recordGroups() throws IOException {}
+
+    /** Whether a build that did not record its groups has started all of them. */
+    default boolean wasUpWithOlderBuild() {
         return false;
     }
 

@@ -1,24 +1,42 @@
 package dev.minos.kv.internal.cluster;
 
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and replaces the header that each of the five requests between Raft servers has. */
 public final class Envelopes {
     private Envelopes() {}
 
-    /** A copy of a request with this node's stamp. */
-    public static <Q> Q stamped(Q request, ClusterIdentity identity) {
+    /** A copy of a request with this node's stamp, for the disk of a member if that is known. */
+    public static <Q> Q stamped(Q request, ClusterIdentity identity, @Nullable RaftPeer recipient) {
         RaftRpcRequestProto header = header(request);
         if (header == null) {
             throw new IllegalArgumentException("not a request between Raft servers: " + request.getClass());
         }
-        return withHeader(request, identity.stamp(header));
+        return withHeader(request, Disks.addressed(identity.stamp(header), recipient));
+    }
+
+    /** A field that Ratis does not define. Protobuf carries it along, and builds that do not know it ignore it. */
+    public static UnknownFieldSet field(int number, ByteString value) {
+        return UnknownFieldSet.newBuilder()
+                .mergeLengthDelimitedField(number, value)
+                .build();
+    }
+
+    /** The value of such a field; null if the message lacks it. */
+    public static @Nullable ByteString fieldIn(Message message, int number) {
+        List<ByteString> values = message.getUnknownFields().getField(number).getLengthDelimitedList();
+        return values.isEmpty() ? null : values.get(0);
     }
 
     /** Null for any other message. */

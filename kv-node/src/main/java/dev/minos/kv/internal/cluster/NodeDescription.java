@@ -11,9 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param http empty when it has no HTTP address
  * @param incarnations the disks that it knows
  * @param format the newest that its build supports
+ * @param disk its own incarnation; null from a build before 0.7.0
  */
 public record NodeDescription(
-        String id, @Nullable UUID cluster, String http, boolean holdsData, Set<String> incarnations, int format) {
+        String id,
+        @Nullable UUID cluster,
+        String http,
+        boolean holdsData,
+        Set<String> incarnations,
+        int format,
+        @Nullable String disk) {
     public NodeDescription {
         incarnations = Set.copyOf(incarnations);
     }
@@ -27,7 +34,8 @@ public record NodeDescription(
                 http,
                 String.valueOf(holdsData),
                 String.join(",", incarnations),
-                String.valueOf(format));
+                String.valueOf(format),
+                disk == null ? "" : disk);
     }
 
     /** @throws IllegalArgumentException when it is malformed */
@@ -42,6 +50,7 @@ public record NodeDescription(
                 lines[2],
                 Boolean.parseBoolean(lines[3]),
                 Set.copyOf(List.of(lines[4].split(",", -1))),
-                lines.length > 5 ? Integer.parseInt(lines[5]) : 2);
+                lines.length > 5 ? Integer.parseInt(lines[5]) : 2,
+                lines.length > 6 && !lines[6].isEmpty() ? lines[6] : null);
     }
 }

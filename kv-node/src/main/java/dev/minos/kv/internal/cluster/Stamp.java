@@ -1,7 +1,6 @@
 package dev.minos.kv.internal.cluster;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -32,8 +31,7 @@ record Stamp(@Nullable UUID cluster, String incarnation, String http, int format
 
     /** The encoded stamp of a request; null from a format 1 build. */
     static @Nullable ByteString encodedIn(RaftRpcRequestProto request) {
-        List<ByteString> values = request.getUnknownFields().getField(FIELD).getLengthDelimitedList();
-        return values.isEmpty() ? null : values.get(0);
+        return Envelopes.fieldIn(request, FIELD);
     }
 
     /** @throws IllegalArgumentException when it is malformed. A later format may append words. */
@@ -68,10 +66,7 @@ record Stamp(@Nullable UUID cluster, String incarnation, String http, int format
     }
 
     private static UnknownFieldSet field(String text) {
-        UnknownFieldSet.Field value = UnknownFieldSet.Field.newBuilder()
-                .addLengthDelimited(ByteString.copyFromUtf8(text))
-                .build();
-        return UnknownFieldSet.newBuilder().addField(FIELD, value).build();
+        return Envelopes.field(FIELD, ByteString.copyFromUtf8(text));
     }
 
     /** Masks a plain group id, and unmasks a masked one. */
@@ -107,7 +102,7 @@ record Stamp(@Nullable UUID cluster, String incarnation, String http, int format
     }
 
     private static String mark(AppendEntriesReplyProto reply) {
-        List<ByteString> values = reply.getUnknownFields().getField(FIELD).getLengthDelimitedList();
-        return values.isEmpty() ? "" : values.get(0).toStringUtf8();
+        ByteString mark = Envelopes.fieldIn(reply, FIELD);
+        return mark == null ? "" : mark.toStringUtf8();
     }
 }

@@ -3,12 +3,14 @@ package dev.minos.kv.internal.cluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -20,32 +22,40 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Ratis' gRPC transport with a {@link Stamp} on each request. Ratis' log appender streams past this interface to
  * {@link #grpc}, so it stamps its requests itself. Any thread.
  */
-public record StampingRpc(GrpcServices grpc, ClusterIdentity identity)
+public record StampingRpc(GrpcServices grpc, ClusterIdentity identity, ClusterCheck.Members members)
         implements GrpcServices, RaftServerAsynchronousProtocol {
+    private <Q> Q stamped(Q request) {
+        RaftRpcRequestProto header = Objects.requireNonNull(Envelopes.header(request));
+        RaftPeer recipient = members.find(
+                ProtoUtils.toRaftGroupId(header.getRaftGroupId()), RaftPeerId.valueOf(header.getReplyId()));
+        return Envelopes.stamped(request, identity, recipient);
+    }
+
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return grpc.requestVote(Envelopes.stamped(request, identity));
+        return grpc.requestVote(stamped(request));
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        return grpc.appendEntries(Envelopes.stamped(request, identity));
+        return grpc.appendEntries(stamped(request));
     }
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        return grpc.installSnapshot(Envelopes.stamped(request, identity));
+        return grpc.installSnapshot(stamped(request));
     }
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return grpc.startLeaderElection(Envelopes.stamped(request, identity));
+        return grpc.startLeaderElection(stamped(request));
     }
 
     @Override
@@ -56,12 +66,12 @@ public record StampingRpc(GrpcServices grpc, ClusterIdentity identity)
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request)
             throws IOException {
-        return grpc.async().appendEntriesAsync(Envelopes.stamped(request, identity));
+        return grpc.async().appendEntriesAsync(stamped(request));
     }
 
     @Override
     public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request) throws IOException {
-        return grpc.async().readIndexAsync(Envelopes.stamped(request, identity));
+        return grpc.async().readIndexAsync(stamped(request));
     }
 
     @Override

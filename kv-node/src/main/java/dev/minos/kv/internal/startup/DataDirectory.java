@@ -4,8 +4,6 @@ import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.internal.support.Reasons;
-import dev.minos.kv.store.Position;
-import dev.minos.kv.store.StoreDump;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +37,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     private static final String MARK = "node.properties";
     private static final String UP = "up";
+    private static final String CREATED = "created";
     private static final String GROUPS = "groups";
     private static final String INCARNATION = "incarnation";
     private static final String ADMITTED = "admitted";
@@ -120,16 +119,20 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         return child.endsWith("lost+found") && Files.isDirectory(child);
     }
 
-    /** Whether a node has been up here before, so that its data must be here. */
-    public boolean hasBeenUp() {
-        return Files.exists(root.resolve(UP));
+    @Override
+    public boolean hasGroups() {
+        return Boolean.parseBoolean(mark.getProperty(CREATED));
     }
 
-    /** The node is up: from now on its data are never made anew. */
-    public void markUp() throws IOException {
-        if (!hasBeenUp()) {
-            Files.createFile(root.resolve(UP));
-        }
+    @Override
+    public void recordGroups() throws IOException {
+        update(CREATED, "true");
+        Files.deleteIfExists(root.resolve(UP));
+    }
+
+    @Override
+    public boolean wasUpWithOlderBuild() {
+        return Files.exists(root.resolve(UP));
     }
 
     /** This disk, from its first start on; another disk with the same id has another one. */
@@ -230,15 +233,6 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         update(RESTORE_INDEX, String.valueOf(index));
     }
 
-    @Override
-    public boolean holdsOnlyBackup(long snapshotIndex) {
-        // A backup stays at its own index if the clock is behind it, or if an older build chose no restore index.
-        Position snapshot = new Position(1, snapshotIndex);
-        boolean mayHaveStayed = StoreDump.moved(snapshot, restoreIndex()).equals(snapshot);
-        boolean hasRunInCluster = hasBeenUp() && cluster() != null;
-        return backup() != null && (snapshotIndex == restoreIndex() || (mayHaveStayed && !hasRunInCluster));
-    }
-
     private synchronized void update(String name, String value) throws IOException {
         mark.setProperty(name, value);
         write(root.resolve(MARK), mark);
@@ -248,6 +242,11 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     public void abandon() throws IOException {
         Files.deleteIfExists(root.resolve(MARK));
         Files.deleteIfExists(identities());
+    }
+
+    /** The file that says whose directory this is. */
+    public Path properties() {
+        return root.resolve(MARK);
     }
 
     public Path identities() {
@@ -295,7 +294,8 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
         boolean foreign = !Files.exists(root.resolve(MARK)) && !isEmpty(root);
         if (foreign) {
             throw new UnusableException("the data directory " + root
-                    + " is not empty and does not belong to a node: use an empty directory or this node's own");
+                    + " is not empty and does not belong to a node: is the right volume mounted? Use an empty"
+                    + " directory or this node's own");
         }
         FileChannel channel =
                 FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -349,7 +349,8 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
                     + ", and this release supports format " + FORMAT);
         }
         if (!owner.equals(id)) {
-            throw new UnusableException("the data directory " + root + " belongs to node " + owner + ", not to " + id);
+            throw new UnusableException("the data directory " + root + " belongs to node " + owner + ", not to " + id
+                    + ": is the right volume mounted?");
         }
         String number = properties.getProperty(GROUPS, "1");
         if (!number.matches("[1-9]\\d{0,3}")) {

@@ -4,7 +4,7 @@ package dev.minos.kv.internal.startup;
 public enum ExitCode {
     OK(0),
     USAGE(64),
-    /** The data directory is foreign, newer, in use, or corrupt. */
+    /** The data directory is foreign, newer, in use, corrupt, outdated or gone. */
     DATA(65),
     /** An address is taken or does not resolve, or the cluster did not take this node in. */
     UNAVAILABLE(69),

@@ -233,9 +233,9 @@ public final class Introduction implements AutoCloseable {
             throw new RefusedException(
                     true,
                     "the id " + id
-                            + " belongs to another disk of this cluster, and this one is empty: a node that lost its"
-                            + " disk has lost its votes and writes, and must not rejoin as " + id + ". Remove " + id
-                            + " from the cluster, then start this node with --join, preferably under a new id");
+                            + " belongs to another disk of this cluster, and this one is empty: is the volume mounted?"
+                            + " If that disk is lost, so are its votes and writes: remove " + id
+                            + " from the cluster, then start this node with --join");
         }
     }
 

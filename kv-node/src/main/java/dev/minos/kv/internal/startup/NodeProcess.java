@@ -64,11 +64,20 @@ public final class NodeProcess implements Ending {
     /** The data on disk needs no clean shutdown, so a broken node halts before it can give a wrong response. */
     @Override
     public void broken(String why) {
+        halt(ExitCode.BROKEN, FullDisk.withSpaceLeft(why, data));
+    }
+
+    @Override
+    public void wrong(String why) {
+        halt(ExitCode.DATA, why);
+    }
+
+    private void halt(ExitCode code, String why) {
         if (stopping) {
             return;
         }
-        log().atError().addKeyValue("reason", FullDisk.withSpaceLeft(why, data)).log("this node stops");
-        Runtime.getRuntime().halt(ExitCode.BROKEN.number());
+        log().atError().addKeyValue("reason", why).log("this node stops");
+        Runtime.getRuntime().halt(code.number());
     }
 
     /** Stops cleanly, with the exit code that tells a supervisor not to restart it. */

@@ -26,6 +26,7 @@ import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc;
 import org.apache.ratis.proto.grpc.RaftClientProtocolServiceGrpc;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -54,6 +55,9 @@ final class ClusterCheckTest {
                     .build(),
             ReadIndexRequestProto.newBuilder().setServerRequest(HEADER).build());
 
+    private static final ClusterCheck.Members MEMBERS = (group, member) ->
+            RaftPeer.newBuilder().setId(member).setAddress(member + ":9").build();
+
     @TempDir
     Path directory;
 
@@ -62,13 +66,13 @@ final class ClusterCheckTest {
         ClusterIdentity receiver = receiver();
         receiver.adopt(OURS);
         for (Object request : REQUESTS) {
-            Object ours = Envelopes.stamped(request, sender("disk-1", OURS));
+            Object ours = stamped(request, sender("disk-1", OURS));
             assertNotEquals(HEADER.getRaftGroupId(), header(ours).getRaftGroupId(), "format 1 must not find the group");
             assertEquals(
                     HEADER.getRaftGroupId(),
                     header(delivered(receiver, ours).get(0)).getRaftGroupId());
 
-            assertEquals(List.of(), delivered(receiver, Envelopes.stamped(request, sender("disk-1", new UUID(3, 4)))));
+            assertEquals(List.of(), delivered(receiver, stamped(request, sender("disk-1", new UUID(3, 4)))));
             assertEquals(List.of(), delivered(receiver, request));
         }
     }
@@ -97,14 +101,12 @@ final class ClusterCheckTest {
     @Test
     void aNodeWithoutAnIdentityAdoptsOneOnlyFromADiskThatItKnows() throws IOException {
         ClusterIdentity receiver = receiver();
-        assertEquals(List.of(), delivered(receiver, Envelopes.stamped(APPEND, sender("foreign", new UUID(3, 4)))));
-        assertEquals(List.of(), delivered(receiver, Envelopes.stamped(APPEND, ClusterIdentity.inMemory("n1", ""))));
+        assertEquals(List.of(), delivered(receiver, stamped(APPEND, sender("foreign", new UUID(3, 4)))));
+        assertEquals(List.of(), delivered(receiver, stamped(APPEND, ClusterIdentity.inMemory("n1", ""))));
         assertNull(receiver.id());
 
         assertEquals(
-                1,
-                delivered(receiver, Envelopes.stamped(APPEND, sender("disk-1", OURS)))
-                        .size());
+                1, delivered(receiver, stamped(APPEND, sender("disk-1", OURS))).size());
         assertEquals(OURS, receiver.id());
     }
 
@@ -137,7 +139,7 @@ final class ClusterCheckTest {
         disks.learn(Map.of("n1", "disk-1", "n2", "disk-2"));
         ClusterIdentity receiver = new ClusterIdentity("n2", "disk-2", "h:2", disks, new MemoryRecord());
         ClusterIdentity upgraded = new ClusterIdentity("n1", "disk-1", "h:1", null, new MemoryRecord());
-        assertEquals(1, delivered(receiver, Envelopes.stamped(APPEND, upgraded)).size());
+        assertEquals(1, delivered(receiver, stamped(APPEND, upgraded)).size());
         assertEquals(List.of(), delivered(receiver, APPEND));
 
         disks.forget("n1");
@@ -152,7 +154,7 @@ final class ClusterCheckTest {
         methods.addAll(RaftClientProtocolServiceGrpc.getServiceDescriptor().getMethods());
         for (MethodDescriptor<?, ?> method : methods) {
             Call call = new Call(method);
-            new ClusterCheck(receiver(), (group, member) -> member + ":9")
+            new ClusterCheck(receiver(), MEMBERS, foreign -> {})
                     .interceptCall(call, new Metadata(), (started, headers) -> {
                         throw new AssertionError(method.getFullMethodName());
                     });
@@ -172,6 +174,10 @@ final class ClusterCheckTest {
         return sender;
     }
 
+    private static <Q> Q stamped(Q request, ClusterIdentity sender) {
+        return Envelopes.stamped(request, sender, null);
+    }
+
     private static RaftRpcRequestProto header(Object request) {
         return Objects.requireNonNull(Envelopes.header(request));
     }
@@ -179,7 +185,7 @@ final class ClusterCheckTest {
     private static List<Object> delivered(ClusterIdentity receiver, Object request) {
         List<Object> delivered = new ArrayList<>();
         Call call = new Call(RaftServerProtocolServiceGrpc.getAppendEntriesMethod());
-        new ClusterCheck(receiver, (group, member) -> member + ":9")
+        new ClusterCheck(receiver, MEMBERS, foreign -> {})
                 .interceptCall(call, new Metadata(), (started, headers) -> new ServerCall.Listener<>() {
                     @Override
                     public void onMessage(Object message) {

@@ -9,11 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class DataDirectoryTest {
     @TempDir
@@ -52,33 +49,16 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void onlyTheSnapshotAtTheRestoreIndexIsTheBackup() throws Exception {
+    void theRecordOfTheGroupsReplacesTheMarkOfOlderBuilds() throws Exception {
         try (DataDirectory data = DataDirectory.open(directory, "n1", 1)) {
-            assertFalse(data.holdsOnlyBackup(0));
-            data.recordBackup("checksum");
-            data.recordRestoreIndex(9);
-            assertFalse(data.holdsOnlyBackup(10));
-            data.recordCluster(UUID.randomUUID());
-            data.markUp();
-            assertTrue(data.holdsOnlyBackup(9));
-            assertFalse(data.holdsOnlyBackup(10));
+            Files.createFile(directory.resolve("up"));
+            assertTrue(data.wasUpWithOlderBuild());
+            assertFalse(data.hasGroups());
+            data.recordGroups();
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, false, true", "true, false, true", "false, true, true", "true, true, false"})
-    void aSnapshotAheadOfTheClockIsTheBackupUntilTheNodeHasRunInItsCluster(
-            boolean wasUp, boolean hasCluster, boolean expected) throws Exception {
         try (DataDirectory data = DataDirectory.open(directory, "n1", 1)) {
-            data.recordBackup("checksum");
-            data.recordRestoreIndex(9);
-            if (wasUp) {
-                data.markUp();
-            }
-            if (hasCluster) {
-                data.recordCluster(UUID.randomUUID());
-            }
-            assertEquals(expected, data.holdsOnlyBackup(2_000_000_000));
+            assertFalse(data.wasUpWithOlderBuild());
+            assertTrue(data.hasGroups());
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +55,12 @@ public final class Join {
             Appenders appenders,
             PeerAddresses addresses,
             @Nullable Tls tls) {}
+
+    /** Asks Ratis to add the node. */
+    public interface Change {
+        /** @param disk null if the node runs a build that does not tell */
+        CompletableFuture<Void> add(Peer peer, @Nullable String disk);
+    }
 
     public Join(Peer peer, Context context) {
         this.peer = peer;
@@ -87,11 +93,8 @@ public final class Join {
                 Duration.ofNanos(now - progressNanos));
     }
 
-    /**
-     * @param change asks Ratis to add the node
-     * @param isInLog whether the leader's configuration has the node
-     */
-    public void start(Function<Peer, CompletableFuture<Void>> change, BooleanSupplier isInLog) {
+    /** @param isInLog whether the leader's configuration has the node */
+    public void start(Change change, BooleanSupplier isInLog) {
         Daemons.start("minos-join-" + peer.id(), () -> {
             try {
                 run(change, isInLog);
@@ -108,13 +111,14 @@ public final class Join {
         });
     }
 
-    private void run(Function<Peer, CompletableFuture<Void>> change, BooleanSupplier isInLog)
-            throws ExecutionException, InterruptedException {
+    private void run(Change change, BooleanSupplier isInLog) throws ExecutionException, InterruptedException {
         Optional<NodeDescription> description = contact();
         Peer complete = description.map(this::admitted).orElse(peer);
+        String disk = description.map(NodeDescription::disk).orElse(null);
+        Supplier<CompletableFuture<Void>> addition = () -> change.add(complete, disk);
         int format = description.map(NodeDescription::format).orElse(1);
         if (format >= BuildVersion.FORMAT) {
-            replicate(change, complete, isInLog);
+            replicate(addition, isInLog);
             return;
         }
         if (!context.gate().beginOldJoin(peer.id(), format)) {
@@ -126,7 +130,7 @@ public final class Join {
                 throw new Membership.RefusedException(peer.id() + " runs an older build, which does not report its"
                         + " HTTP address; add \"http\" to the request");
             }
-            replicate(change, complete, isInLog);
+            replicate(addition, isInLog);
         } finally {
             context.gate().endOldJoin();
         }
@@ -165,7 +169,7 @@ public final class Join {
                 : new Peer(peer.id(), peer.raft(), Peer.address(node.http()), peer.inner(), peer.part());
     }
 
-    private void replicate(Function<Peer, CompletableFuture<Void>> change, Peer complete, BooleanSupplier isInLog)
+    private void replicate(Supplier<CompletableFuture<Void>> addition, BooleanSupplier isInLog)
             throws ExecutionException, InterruptedException {
         if (cancelled) {
             throw failed("it was cancelled");
@@ -173,7 +177,7 @@ public final class Join {
         context.appenders().remove(peer.id());
         progressNanos = System.nanoTime();
         phase = Phase.CATCHING_UP;
-        CompletableFuture<Void> changed = change.apply(complete);
+        CompletableFuture<Void> changed = addition.get();
         try {
             long progress = -1;
             while (!isDone(changed)) {

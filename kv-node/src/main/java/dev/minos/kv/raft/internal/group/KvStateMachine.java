@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -67,7 +68,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
 
     private static final Logger log = LoggerFactory.getLogger(KvStateMachine.class);
 
-    private final ClientId proposer = ClientId.randomId();
+    private final ClientId proposer;
+    private final AtomicReference<Position> committed;
+    private final Runnable elected;
     private final LiveStore store;
     private final SnapshotDirectory snapshots = new SnapshotDirectory();
     private final AppliedIndex applied = new AppliedIndex();
@@ -88,9 +91,14 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     /**
      * @param transport what it knows of the same group
      * @param fatal told in one sentence when this replica can not go on
+     * @param elected runs when this member becomes the leader, before it serves
      */
     public KvStateMachine(
-            RaftSettings settings, StoreMemory memory, Observers.Group transport, Consumer<String> fatal) {
+            RaftSettings settings,
+            StoreMemory memory,
+            Observers.Group transport,
+            Consumer<String> fatal,
+            Runnable elected) {
         this.store = new LiveStore(settings.storeLimits(), memory);
         this.interference = settings.interference();
         this.checkpoints =
@@ -98,7 +106,10 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         this.overtaken = transport.overtaken();
         this.reads = transport.reads();
         this.backlog = transport.backlog();
+        this.proposer = transport.proposer();
+        this.committed = transport.applied();
         this.fatal = fatal;
+        this.elected = elected;
     }
 
     /** Everything is in the log; Ratis only tells here that it is about to force the log to the disk. */
@@ -124,6 +135,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             Path home = storage.getStorageDir().getRoot().toPath();
             liveDirectory = home.resolve("live");
             mark = AppliedMark.open(home);
+            committed.set(mark.certainAtStart());
             VoteFile.install(storage, fatal);
             membersCopy =
                     MembersCopy.open(storage.getStorageDir().getCurrentDir().toPath());
@@ -180,6 +192,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     /** Noted before anybody is told that it is applied, and so before it is acknowledged. */
     private void advance(Position position) {
         Objects.requireNonNull(mark, "initialised before use").advance(position);
+        if (position.index() > committed.get().index()) {
+            committed.set(position);
+        }
         hasQuota = store.current().quotaBytes() > 0;
         applied.advance(position.index());
     }
@@ -378,6 +393,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
         super.notifyLeaderChanged(member, leader);
+        if (member.getPeerId().equals(leader)) {
+            elected.run();
+        }
         log.atInfo()
                 .addKeyValue("group", member.getGroupId())
                 .addKeyValue("leader", leader)

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.storage;
 
+import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.store.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,6 +37,17 @@ public final class AppliedMark {
         this.atStart = new Position(file.getLong(Long.BYTES) ^ encode(index), index);
     }
 
+    /** Makes the file's name durable, unless it exists. */
+    static void create(Path group) throws IOException {
+        if (!exists(group)) {
+            DurableFiles.replace(group.resolve(NAME), NAME + ".new", new byte[BYTES]);
+        }
+    }
+
+    static boolean exists(Path group) {
+        return Files.exists(group.resolve(NAME));
+    }
+
     /** @param group the group's directory, which exists */
     public static AppliedMark open(Path group) throws IOException {
         long index = read(group);
@@ -53,6 +65,9 @@ public final class AppliedMark {
     /** The index in a group's directory; -1 where there is none, or none that can be trusted. */
     static long read(Path group) throws IOException {
         Path file = group.resolve(NAME);
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory, and must be a file" + LogCheck.ADVICE);
+        }
         if (!Files.exists(file) || Files.size(file) < Long.BYTES) {
             return -1;
         }
@@ -64,6 +79,11 @@ public final class AppliedMark {
     /** What the previous process had applied. If it did not note the term, this has an arbitrary one. */
     public Position atStart() {
         return atStart;
+    }
+
+    /** The same if its term was noted, and otherwise the start of the log. An arbitrary term has bits of the checksum. */
+    public Position certainAtStart() {
+        return atStart.term() >>> INDEX_BITS == 0 ? atStart : Position.START;
     }
 
     public void advance(Position applied) {

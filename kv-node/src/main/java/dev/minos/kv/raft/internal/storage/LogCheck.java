@@ -4,12 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongPredicate;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * which a node could outvote those that remember what it forgot. Here the first is mended and the second refused.
  */
 public final class LogCheck {
-    static final String ADVICE = "; remove this member and add a new one under another id";
+    static final String ADVICE =
+            "; remove this member and let it --join with an empty directory, or restore a backup if it was the only one";
 
     private final Path group;
     private long firstIndex = Long.MAX_VALUE;
@@ -32,24 +27,43 @@ public final class LogCheck {
     /**
      * Mends what an interrupted write left behind.
      *
-     * @param holdsOnlyBackup whether the snapshot with a given index is the one that a restore made
      * @return what was mended, in a sentence; null when all was well
      * @throws IOException in one sentence, when the group's data is damaged or incomplete
      */
-    public static @Nullable String run(Path group, LongPredicate holdsOnlyBackup) throws IOException {
-        return Files.isDirectory(group) ? new LogCheck(group).run(holdsOnlyBackup) : null;
+    public static @Nullable String run(Path group) throws IOException {
+        return new LogCheck(group).run();
     }
 
-    private @Nullable String run(LongPredicate holdsOnlyBackup) throws IOException {
+    /** The file with the term and the vote. Without it, Ratis would format the directory. */
+    public static Path voteFile(Path group) {
+        return group.resolve("current").resolve(VoteFile.NAME);
+    }
+
+    /** @throws IOException in one sentence, when the group has lost its {@link #voteFile} */
+    public static void requireVote(Path group) throws IOException {
+        if (!Files.exists(voteFile(group))) {
+            long applied = AppliedMark.read(group);
+            String what = applied < 0
+                    ? "the Raft log in " + group + " is missing or empty"
+                    : "the Raft log in " + group + " is missing, though the node had applied it up to index " + applied;
+            throw new IOException(what + ": is the volume mounted? If the files are lost" + ADVICE.replace(';', ','));
+        }
+    }
+
+    static IOException missingMembers(Path current) {
+        return new IOException("the list of members in " + current + " is missing" + ADVICE);
+    }
+
+    private @Nullable String run() throws IOException {
+        requireVote(group);
         SnapshotDirectory.finishExchange(group);
         Path current = group.resolve("current");
+        VoteFile.requireReadable(current);
         long applied = AppliedMark.read(group);
-        if (applied >= 0 && !Files.exists(current.resolve(VoteFile.NAME))) {
-            throw new IOException("the Raft log in " + group
-                    + " is missing, though the node had applied it up to index " + applied + ADVICE);
-        }
-        VoteFile.discardIfNeverUsed(group);
         MembersCopy.repair(current);
+        if (!MembersCopy.hasOriginal(current)) {
+            throw missingMembers(current);
+        }
         List<LogFiles.Segment> files = LogFiles.in(current).segments();
         for (LogFiles.Segment file : files) {
             look(file);
@@ -64,14 +78,9 @@ public final class LogCheck {
                     + ", though the node had applied it up to index " + applied + ": its last part is missing"
                     + ADVICE);
         }
-        if (!MembersCopy.hasOriginal(current)) {
-            boolean hasLog = lastIndex >= Math.max(0, snapshot);
-            boolean neverHadMembers = !MembersCopy.hasHadMembers(current)
-                    && (snapshot < 0 || MembersCopy.showsNone(current) || holdsOnlyBackup.test(snapshot));
-            if (hasLog ? !listsMembers(files) : !neverHadMembers) {
-                // Ratis would take the members of the command line, which may be this node alone.
-                throw new IOException("the list of members in " + current + " is missing" + ADVICE);
-            }
+        if (!AppliedMark.exists(group) && files.stream().noneMatch(LogFiles.Segment::isOpen)) {
+            throw new IOException("the last file of the Raft log in " + group
+                    + " is missing, and so is the file 'applied', which tells where the log ended" + ADVICE);
         }
         if (0 <= lastIndex && lastIndex < snapshot) {
             // Ratis had put in place what the leader sent, and was about to delete these. It would keep the newest, and
@@ -88,20 +97,6 @@ public final class LogCheck {
         torn.cutTornRecord();
         return "the Raft log in " + group + " ended in a half-written record behind index " + torn.lastIndex()
                 + ": it was never acknowledged, and is cut off";
-    }
-
-    private static boolean listsMembers(List<LogFiles.Segment> files) throws IOException {
-        AtomicBoolean found = new AtomicBoolean();
-        for (LogFiles.Segment segment : files) {
-            LogSegment.readSegmentFile(
-                    segment.file().toFile(),
-                    LogSegmentPath.matchLogSegment(segment.file()).getStartEnd(),
-                    SizeInBytes.valueOf(Files.size(segment.file())),
-                    CorruptionPolicy.WARN_AND_RETURN,
-                    null,
-                    entry -> found.compareAndSet(false, entry.hasConfigurationEntry()));
-        }
-        return found.get();
     }
 
     private void look(LogFiles.Segment file) throws IOException {

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,14 +31,11 @@ public final class MembersCopy {
      */
     private static final String COPY = "raft-meta.tmp";
 
-    /** This empty file shows that the group has stored members. It lies outside Ratis' directory, and older builds ignore it. */
-    private static final String MARK = "has-members";
+    /** Of the list that a group is created with. It precedes every log entry, and Ratis does not accept -1. */
+    private static final long FIRST_INDEX = -2;
 
-    /** The copy of a group that has not stored any members yet. */
-    private static final LogEntryProto NONE = LogEntryProto.newBuilder()
-            .setIndex(-1)
-            .setConfigurationEntry(RaftConfigurationProto.getDefaultInstance())
-            .build();
+    /** Builds before 0.7.0 wrote a copy with this index for a group that had not stored any members yet. */
+    private static final long NO_LIST_INDEX = -1;
 
     private final Path current;
     private @Nullable RaftConfigurationProto stored;
@@ -45,11 +44,29 @@ public final class MembersCopy {
         this.current = current;
     }
 
+    /** Stores the members that a group begins with, where it has no list yet. */
+    static void create(Path current, List<RaftPeer> members) throws IOException {
+        RaftConfigurationProto.Builder list = RaftConfigurationProto.newBuilder();
+        for (RaftPeer member : members) {
+            if (member.getStartupRole() == RaftPeerRole.LISTENER) {
+                list.addListeners(member.getRaftPeerProto());
+            } else {
+                list.addPeers(member.getRaftPeerProto());
+            }
+        }
+        DurableFiles.replace(
+                current.resolve(ORIGINAL),
+                DRAFT,
+                entry(0, FIRST_INDEX, list.build()).toByteArray());
+    }
+
     /** @param current the directory of the log, after {@link #repair} */
     public static MembersCopy open(Path current) throws IOException {
+        LogEntryProto original = read(current.resolve(ORIGINAL));
+        if (original == null) {
+            throw LogCheck.missingMembers(current);
+        }
         MembersCopy copy = new MembersCopy(current);
-
-        LogEntryProto original = Objects.requireNonNullElse(read(current.resolve(ORIGINAL)), NONE);
         copy.update(original.getTerm(), original.getIndex(), original.getConfigurationEntry());
         return copy;
     }
@@ -57,35 +74,30 @@ public final class MembersCopy {
     /** Follows each of Ratis' writes. Every new leader logs the same members again, which needs no new copy. */
     public synchronized void update(long term, long index, RaftConfigurationProto members) throws IOException {
         if (!members.equals(stored)) {
-            LogEntryProto entry = LogEntryProto.newBuilder()
-                    .setTerm(term)
-                    .setIndex(index)
-                    .setConfigurationEntry(members)
-                    .build();
-            DurableFiles.replace(current.resolve(COPY), DRAFT, entry.toByteArray());
+            DurableFiles.replace(
+                    current.resolve(COPY), DRAFT, entry(term, index, members).toByteArray());
             stored = members;
         }
         repair(current);
-        if (hasOriginal(current) && !hasHadMembers(current)) {
-            Path mark = Files.createFile(current.resolveSibling(MARK));
-            DurableFiles.sync(mark.resolveSibling("."));
-        }
     }
 
-    /**
-     * Must also run before Ratis opens the directory. Ratis would ignore a file that it cannot read, and use the members of
-     * the command line.
-     */
+    private static LogEntryProto entry(long term, long index, RaftConfigurationProto members) {
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(members)
+                .build();
+    }
+
+    /** Must also run before Ratis opens the directory. Ratis would ignore a file that it cannot read. */
     static void repair(Path current) throws IOException {
         Path file = current.resolve(ORIGINAL);
         LogEntryProto original = read(file);
         LogEntryProto copy = read(current.resolve(COPY));
-        if (copy == null) {
+        if (copy == null || copy.getIndex() == NO_LIST_INDEX) {
             if (original == null && Files.exists(file)) {
                 throw new IOException("the list of members in " + file + " cannot be read" + LogCheck.ADVICE);
             }
-        } else if (original == null && copy.equals(NONE)) {
-            Files.deleteIfExists(file);
         } else if (original == null || isOutdated(original, copy)) {
             DurableFiles.replace(file, DRAFT, copy.toByteArray());
             log.warn("the list of members in {} was damaged or outdated, and is restored from its copy", file);
@@ -97,14 +109,14 @@ public final class MembersCopy {
         return Files.exists(current.resolve(ORIGINAL));
     }
 
-    /** False also for a group that only builds before 0.7.0 have run. */
-    static boolean hasHadMembers(Path current) {
-        return Files.exists(current.resolveSibling(MARK));
-    }
-
-    /** Whether an intact copy shows that the group has never stored any members. */
-    static boolean showsNone(Path current) throws IOException {
-        return NONE.equals(read(current.resolve(COPY)));
+    /** Whether an older build's copy shows that the group has no list yet. If Ratis failed to write one, that is deleted. */
+    static boolean discardEmptyFirstList(Path current) throws IOException {
+        LogEntryProto copy = read(current.resolve(COPY));
+        boolean hasNone = copy != null && copy.getIndex() == NO_LIST_INDEX && read(current.resolve(ORIGINAL)) == null;
+        if (hasNone) {
+            Files.deleteIfExists(current.resolve(ORIGINAL));
+        }
+        return hasNone;
     }
 
     private static boolean isOutdated(LogEntryProto original, LogEntryProto copy) {

@@ -3,13 +3,10 @@ package dev.minos.kv.raft.internal.storage;
 import dev.minos.kv.internal.support.DurableFiles;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
@@ -63,21 +60,12 @@ public final class VoteFile implements RaftStorageMetadataFile {
         return field.get(owner);
     }
 
-    /**
-     * Deletes the empty file that a failed write leaves while Ratis formats the directory. A group that has started, and
-     * so may have voted, has other files too.
-     */
-    static void discardIfNeverUsed(Path group) throws IOException {
-        Path file = group.resolve("current").resolve(NAME);
-        if (!Files.exists(file) || Files.size(file) > 0) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(group)) {
-            List<Path> files = all.filter(one -> Files.isRegularFile(one) && !one.endsWith("in_use.lock"))
-                    .toList();
-            if (files.equals(List.of(file))) {
-                Files.delete(file);
-            }
+    /** Ratis would refuse a damaged file too, but not name it. */
+    static void requireReadable(Path current) throws IOException {
+        Path file = current.resolve(NAME);
+        Properties vote = DurableFiles.readProperties(file);
+        if (!vote.getProperty("term", "").matches("\\d{1,18}") || vote.getProperty("votedFor") == null) {
+            throw new IOException("the term and vote in " + file + " cannot be read" + LogCheck.ADVICE);
         }
     }
 

@@ -1,12 +1,14 @@
 package dev.minos.kv.raft.internal.transport;
 
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.read.Timeline;
 import java.lang.reflect.Method;
 import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -45,6 +47,9 @@ public final class NodeAppender extends GrpcLogAppender {
     private final AtomicLong chunks = new AtomicLong();
     private final AppenderSignal signal = new AppenderSignal();
     private final Pacing pacing = new Pacing(this::mayWait, System::nanoTime);
+    private final AtomicLong refusedAtMatch = new AtomicLong(-1);
+    private List<Author> authors = List.of();
+    private long authorsIndex;
     private volatile boolean isNewListener;
     private volatile boolean sendsSnapshot;
     private boolean hadNothingToSend;
@@ -204,8 +209,37 @@ public final class NodeAppender extends GrpcLogAppender {
         } else {
             changed.clearCommitInfos();
         }
-        return changed.setServerRequest(identity.stamp(request.getServerRequest()))
+        return changed.setServerRequest(Disks.addressed(
+                        identity.stamp(request.getServerRequest()),
+                        getFollower().getPeer()))
+                .setUnknownFields(new LeaderHistory(group.applied().get(), authors(request)).encode())
                 .build();
+    }
+
+    /** The log is read only while the follower is at an entry of an earlier term, and then once for each such entry. */
+    private synchronized List<Author> authors(AppendEntriesRequestProto request) {
+        boolean isEarlier = request.hasPreviousLog() && request.getPreviousLog().getTerm() < request.getLeaderTerm();
+        long index = isEarlier ? request.getPreviousLog().getIndex() : -1;
+        if (authors.isEmpty() || index != authorsIndex) {
+            Author leader = new Author(request.getLeaderTerm(), group.proposer().toByteString());
+            Author earlier = Author.upTo(getRaftLog(), index);
+            authors = earlier == null ? List.of(leader) : List.of(leader, earlier);
+            authorsIndex = index;
+        }
+        return authors;
+    }
+
+    /**
+     * Ratis never goes back behind what a follower has acknowledged, so one that returns from an older copy of its disk would
+     * never catch up. A single refusal may only have been overtaken by an acknowledgement.
+     */
+    @Override
+    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        long match = getFollower().getMatchIndex();
+        boolean hasForgotten = replyNextIndex <= match && refusedAtMatch.getAndSet(match) == match;
+        return hasForgotten && replyNextIndex != requestFirstIndex
+                ? replyNextIndex
+                : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
     }
 
     /** Given no previous entry, a follower commits one more than the request carries, although that may be another leader's. */
@@ -250,7 +284,8 @@ public final class NodeAppender extends GrpcLogAppender {
             public InstallSnapshotRequestProto next() {
                 // A transfer that starts over makes progress only once it gets further than before.
                 chunks.accumulateAndGet(++sent, Math::max);
-                return Envelopes.stamped(requests.next(), identity);
+                return Envelopes.stamped(
+                        requests.next(), identity, getFollower().getPeer());
             }
         };
     }

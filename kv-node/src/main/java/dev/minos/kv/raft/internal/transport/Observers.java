@@ -1,11 +1,14 @@
 package dev.minos.kv.raft.internal.transport;
 
+import dev.minos.kv.internal.cluster.ClusterCheck;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
+import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.FormatGate;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.Transfers;
+import dev.minos.kv.store.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,7 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import java.util.function.Consumer;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -33,6 +37,7 @@ public final class Observers {
     private final Abstention abstention = new Abstention(new AtomicBoolean());
     private final RaftGroupId first;
     private volatile @Nullable RaftServer server;
+    private volatile Consumer<ClusterCheck.ForeignCall> foreign = call -> {};
 
     /** @param first group 0, whose log holds the identity */
     public Observers(ClusterIdentity identity, RaftGroupId first) {
@@ -57,14 +62,28 @@ public final class Observers {
         return gate;
     }
 
-    /** The Raft address of a group's member; null if there is no such member, or no such group on this server. */
-    public @Nullable String address(RaftGroupId id, RaftPeerId member) {
+    /** A group's member; null if there is no such member, or no such group on this server. */
+    public @Nullable RaftPeer member(RaftGroupId id, RaftPeerId member) {
+        RaftServer.Division division = find(id);
+        return division == null ? null : Disks.member(division.getRaftConf(), member);
+    }
+
+    /** Null if this server does not take part in the group. */
+    RaftServer.@Nullable Division find(RaftGroupId id) {
         try {
-            RaftPeer peer = division(id).getRaftConf().getPeer(member, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
-            return peer == null ? null : peer.getAddress();
+            return division(id);
         } catch (IllegalStateException e) {
             return null;
         }
+    }
+
+    /** Calls before this are dropped; the caller repeats them. */
+    public void onForeignCall(Consumer<ClusterCheck.ForeignCall> listener) {
+        foreign = listener;
+    }
+
+    public void called(ClusterCheck.ForeignCall call) {
+        foreign.accept(call);
     }
 
     /**
@@ -75,6 +94,8 @@ public final class Observers {
      * @param overtaken is told of snapshots that were received
      * @param turn see {@link SerializingInterceptor}
      * @param silentTerm in which this leader sends no more entries or heartbeats, so that the others replace it
+     * @param proposer proposes this process' commands: see {@link Author}
+     * @param applied the newest position that is known to be committed, also from before the last start
      * @param heardNanos when a leader's entries or heartbeat last arrived; null if none have
      */
     public record Group(
@@ -86,6 +107,8 @@ public final class Observers {
             Strain strain,
             Backlog backlog,
             AtomicLong silentTerm,
+            ClientId proposer,
+            AtomicReference<Position> applied,
             AtomicReference<@Nullable Long> heardNanos) {
         Group() {
             this(
@@ -97,6 +120,8 @@ public final class Observers {
                     new Strain(),
                     new Backlog(),
                     new AtomicLong(-1),
+                    ClientId.randomId(),
+                    new AtomicReference<>(Position.START),
                     new AtomicReference<@Nullable Long>());
         }
     }

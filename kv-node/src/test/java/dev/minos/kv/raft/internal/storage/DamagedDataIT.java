@@ -186,7 +186,7 @@ final class DamagedDataIT {
 
             assertFalse(comesUp(cluster, "the founder"), () -> cluster.status("n1"));
             assertEquals(65, cluster.awaitExit("n1"));
-            assertTrue(cluster.output("n1").contains("list of members"), cluster.output("n1"));
+            assertTrue(cluster.output("n1").contains("is missing or empty"), cluster.output("n1"));
         }
     }
 

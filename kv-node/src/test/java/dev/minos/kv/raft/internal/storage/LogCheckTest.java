@@ -90,7 +90,7 @@ final class LogCheckTest {
 
     private void check(byte[] bytes) throws IOException {
         Files.write(open, bytes);
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
     }
 
     private byte[] padded(byte[] bytes) {
@@ -111,14 +111,17 @@ final class LogCheckTest {
     }
 
     @Test
-    void withoutAListOfMembersOnlyALogThatHasOneIsAccepted() throws IOException {
+    void withoutAListOfMembersOnlyAnOlderBuildsLogThatHasOneIsAccepted() throws IOException {
         Files.delete(group.resolve("current/raft-meta.conf"));
         assertTrue(refused(log).contains("list of members"));
+        assertMigrationLacksMembers();
 
         ByteArrayOutputStream longer = new ByteArrayOutputStream();
         longer.writeBytes(log);
         longer.writeBytes(record(MEMBERS));
         longer.write(record(LAST + 2), 0, 20);
+        assertTrue(refused(padded(longer.toByteArray())).contains("list of members"));
+        assertTrue(GroupMigration.run(group, new TestRecord()));
         check(padded(longer.toByteArray()));
     }
 
@@ -126,42 +129,37 @@ final class LogCheckTest {
     void aSnapshotDoesNotReplaceTheListOfMembers() throws IOException {
         Files.delete(group.resolve("current/raft-meta.conf"));
         Files.createDirectories(group.resolve("sm/snapshot.2_9"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
-        assertTrue(String.valueOf(refused.getMessage()).contains("list of members"), refused.getMessage());
+        assertMigrationLacksMembers();
 
         // This log ends before the snapshot, so its members may be outdated.
         ByteArrayOutputStream longer = new ByteArrayOutputStream();
         longer.writeBytes(log);
         longer.writeBytes(record(MEMBERS));
         assertTrue(refused(padded(longer.toByteArray())).contains("list of members"));
+        assertMigrationLacksMembers();
     }
 
-    @Test
-    void aDamagedCopyDoesNotShowThatThereWereNoMembers() throws IOException {
-        Files.delete(group.resolve("current/raft-meta.conf"));
-        Files.createDirectories(group.resolve("sm/snapshot.2_9"));
-        Files.createFile(group.resolve("current/raft-meta.tmp"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
+    private void assertMigrationLacksMembers() {
+        IOException refused = assertThrows(IOException.class, () -> GroupMigration.run(group, new TestRecord()));
         assertTrue(String.valueOf(refused.getMessage()).contains("list of members"), refused.getMessage());
     }
 
     @Test
-    void aRestoredGroupNeedsNoMembersBeforeItsFirstElection() throws IOException {
-        Files.delete(group.resolve("current/raft-meta.conf"));
+    void theLastFileOfTheLogIsMissedAlsoWithoutTheAppliedMark() throws IOException {
         Files.delete(group.resolve("applied"));
-        Files.createDirectories(group.resolve("sm/snapshot.2_9"));
-        assertNull(LogCheck.run(group, index -> index == 9));
-        // Any other snapshot came with members. That nothing is marked as applied proves nothing, since the mark is not
-        // synced.
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
+        check(log);
+        Files.move(open, group.resolve("current/log_0-5"));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group));
+        assertTrue(String.valueOf(refused.getMessage()).contains("the last file"), refused.getMessage());
+    }
 
-        MembersCopy.open(group.resolve("current"));
-        AppliedMark.open(group).advance(new Position(2, 9));
-        assertNull(LogCheck.run(group, index -> false));
-
-        Files.delete(group.resolve("current/raft-meta.tmp"));
-        assertNull(LogCheck.run(group, index -> index <= 9));
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> index <= 8));
+    @Test
+    void aFileThatCannotBeReadIsNamed() throws IOException {
+        Files.delete(group.resolve("applied"));
+        Files.createDirectory(group.resolve("applied"));
+        assertTrue(refused(log).startsWith(group.resolve("applied") + " is a directory"));
+        Files.writeString(group.resolve("current/raft-meta"), "junk");
+        assertTrue(refused(log).contains(group.resolve("current/raft-meta") + " cannot be read"));
     }
 
     @Test
@@ -219,7 +217,7 @@ final class LogCheckTest {
         Files.write(open, padded(torn));
         IOException refused = assertThrows(IOException.class, this::readByRatis);
         assertTrue(String.valueOf(refused.getMessage()).contains("Log entry corrupted"), refused.getMessage());
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
         assertEquals(LAST + 1, readByRatis());
     }
 
@@ -275,16 +273,16 @@ final class LogCheckTest {
     void aLogWithoutItsBeginNeedsTheSnapshotThatReplacedIt() throws IOException {
         Files.write(open, log);
         Files.move(open, group.resolve("current/log_3-5"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group));
         assertTrue(String.valueOf(refused.getMessage()).contains("begins at index 3"), refused.getMessage());
         Files.createDirectories(group.resolve("sm/snapshot.1_2"));
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
     }
 
     @Test
     void aSnapshotMayReplaceTheWholeLog() throws IOException {
         Files.createDirectories(group.resolve("sm/snapshot.1_5"));
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
     }
 
     @Test
@@ -293,9 +291,9 @@ final class LogCheckTest {
         Files.write(group.resolve("current/log_0-2"), log);
         Files.move(open, group.resolve("current/log_inprogress_3"));
         Files.createDirectories(group.resolve("sm/snapshot.1_5"));
-        assertNull(LogCheck.run(group, index -> false));
+        assertNull(LogCheck.run(group));
         Files.createDirectories(group.resolve("sm/snapshot.2_6"));
-        assertNotNull(LogCheck.run(group, index -> false));
+        assertNotNull(LogCheck.run(group));
         assertEquals(List.of(), LogFiles.in(group.resolve("current")).segments());
     }
 
@@ -304,10 +302,10 @@ final class LogCheckTest {
         Files.write(open, log);
         Path aside = group.resolve("sm.tmp.20261220_1");
         Files.createDirectories(aside.resolve("snapshot.1_4"));
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
         assertEquals(4, SnapshotDirectory.newestIndex(group.resolve("sm")));
         Files.createDirectories(aside.resolve("snapshot.1_3"));
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
         assertEquals(4, SnapshotDirectory.newestIndex(group.resolve("sm")));
         assertFalse(Files.exists(aside));
     }
@@ -315,7 +313,7 @@ final class LogCheckTest {
     @Test
     void aLogThatIsGoneIsNoEmptyOne() throws IOException {
         Files.delete(group.resolve("current/raft-meta"));
-        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
+        IOException refused = assertThrows(IOException.class, () -> LogCheck.run(group));
         assertTrue(String.valueOf(refused.getMessage()).contains("is missing, though"), refused.getMessage());
     }
 
@@ -323,7 +321,7 @@ final class LogCheckTest {
     void aListOfMembersThatCannotBeReadIsRefused() throws IOException {
         Files.write(open, log);
         Files.write(group.resolve("current/raft-meta.conf"), new byte[] {1, 2, 3});
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
+        assertThrows(IOException.class, () -> LogCheck.run(group));
     }
 
     @Test
@@ -341,8 +339,10 @@ final class LogCheckTest {
             AppliedMark mark = AppliedMark.open(group);
             assertEquals(LAST + 1, AppliedMark.read(group));
             assertNotEquals(1, mark.atStart().term());
+            assertEquals(Position.START, mark.certainAtStart());
             mark.advance(new Position(2, LAST + 2));
             assertEquals(new Position(2, LAST + 2), AppliedMark.open(group).atStart());
+            assertEquals(new Position(2, LAST + 2), AppliedMark.open(group).certainAtStart());
         }
     }
 

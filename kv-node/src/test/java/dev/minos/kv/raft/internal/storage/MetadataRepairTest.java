@@ -1,14 +1,13 @@
 package dev.minos.kv.raft.internal.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -29,7 +28,8 @@ final class MetadataRepairTest {
 
     @BeforeEach
     void format() throws IOException {
-        current = Files.createDirectory(group.resolve("current"));
+        GroupCreation.runOnce(List.of(group), List.of(), new TestRecord());
+        current = group.resolve("current");
         original = current.resolve("raft-meta.conf");
     }
 
@@ -46,7 +46,7 @@ final class MetadataRepairTest {
     }
 
     private LogEntryProto afterARestart() throws IOException {
-        LogCheck.run(group, index -> false);
+        LogCheck.run(group);
         MembersCopy.open(current);
         return LogEntryProto.parseFrom(Files.readAllBytes(original));
     }
@@ -81,7 +81,7 @@ final class MetadataRepairTest {
         MembersCopy.open(current);
         VoteFileTest.openWithRatis(group).close();
         Files.write(original, new byte[0]);
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
+        assertThrows(IOException.class, () -> LogCheck.run(group));
     }
 
     @Test
@@ -96,49 +96,12 @@ final class MetadataRepairTest {
     }
 
     @Test
-    void aFirstListThatCouldNotBeWrittenIsDiscarded() throws IOException {
-        MembersCopy.open(current);
-        Files.write(original, new byte[0]);
-        LogCheck.run(group, index -> false);
-        assertFalse(Files.exists(original));
-    }
-
-    @Test
     void aDamagedCopyIsRefusedOnlyWithoutAnOriginal() throws IOException {
         Files.write(original, OLD.toByteArray());
         Files.write(current.resolve("raft-meta.tmp"), new byte[0]);
         assertEquals(OLD, afterARestart());
         Files.write(original, new byte[0]);
         Files.write(current.resolve("raft-meta.tmp"), new byte[0]);
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> false));
-    }
-
-    @Test
-    void onlyAGroupThatHasStoredMembersNeedsThem() throws IOException {
-        MembersCopy.open(current);
-        Files.delete(current.resolve("raft-meta.tmp"));
-        LogCheck.run(group, index -> false);
-
-        Files.write(original, OLD.toByteArray());
-        MembersCopy.open(current);
-        Files.delete(original);
-        Files.delete(current.resolve("raft-meta.tmp"));
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> true));
-
-        // A start that finds no members writes a copy that says so.
-        MembersCopy.open(current);
-        assertThrows(IOException.class, () -> LogCheck.run(group, index -> true));
-    }
-
-    @Test
-    void anEmptyVoteIsDiscardedOnlyIfTheGroupNeverStarted() throws IOException {
-        Path vote = Files.createFile(current.resolve("raft-meta"));
-        LogCheck.run(group, index -> false);
-        assertFalse(Files.exists(vote));
-
-        Files.createFile(vote);
-        AppliedMark.open(group);
-        LogCheck.run(group, index -> false);
-        assertTrue(Files.exists(vote));
+        assertThrows(IOException.class, () -> LogCheck.run(group));
     }
 }

@@ -1,0 +1,61 @@
+package dev.minos.kv.raft.internal.storage;
+
+import dev.minos.kv.internal.cluster.ClusterRecord;
+import java.util.UUID;
+
+/** The record of a node, whose fields a test sets. */
+final class TestRecord implements ClusterRecord {
+    UUID cluster;
+    String backup;
+    long restoreIndex;
+    boolean hasGroups;
+    boolean wasUp;
+
+    @Override
+    public UUID cluster() {
+        return cluster;
+    }
+
+    @Override
+    public void recordCluster(UUID id) {
+        cluster = id;
+    }
+
+    @Override
+    public boolean isFounding() {
+        return false;
+    }
+
+    @Override
+    public void endFounding() {}
+
+    @Override
+    public String backup() {
+        return backup;
+    }
+
+    @Override
+    public long restoreIndex() {
+        return restoreIndex;
+    }
+
+    @Override
+    public boolean hasGroups() {
+        return hasGroups;
+    }
+
+    @Override
+    public void recordGroups() {
+        hasGroups = true;
+    }
+
+    @Override
+    public boolean wasUpWithOlderBuild() {
+        return wasUp;
+    }
+
+    @Override
+    public boolean holdsData() {
+        return false;
+    }
+}
