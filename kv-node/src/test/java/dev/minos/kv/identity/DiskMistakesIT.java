@@ -1,5 +1,6 @@
 package dev.minos.kv.identity;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.DataFiles;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.fixture.TestNode;
+import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +60,27 @@ final class DiskMistakesIT {
             assertEquals(
                     "{\"k\":\"acknowledged\"}", cluster.read("n2", "/key/k").body());
             assertQuarantined(cluster, "n3", "another disk has replaced this one as n3");
+        }
+    }
+
+    @Test
+    @TakesLong
+    void theLeaderRecordsTheDiskOfAFounderThatStartsLate() throws Exception {
+        try (TestCluster cluster = TestCluster.prepare(directory, 3, "--groups", "2")) {
+            cluster.launch("n1");
+            cluster.launch("n2");
+            cluster.put("k", "1");
+            cluster.launch("n3");
+            cluster.awaitStale("n3", "k", "1");
+            String disk = DurableFiles.readProperties(cluster.data("n3").resolve("node.properties"))
+                    .getProperty("incarnation");
+            for (Path group : list(cluster.data("n1").resolve("raft"))) {
+                Path members = group.resolve("current/raft-meta.conf");
+                cluster.await(
+                        "the record",
+                        NOTICED,
+                        () -> Files.readString(members, ISO_8859_1).contains(disk));
+            }
         }
     }
 

@@ -93,11 +93,12 @@ final class GroupsIT {
 
     @Test
     @TakesLong
-    void groupsWhoseFirstStartWasCutShortHaveTheirMembers() throws Exception {
+    void groupsThatAnOlderBuildStoppedBeforeTheirFirstElectionGetTheirMembers() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(directory, 3, "--groups", "2")) {
             cluster.stop(cluster.ids());
             for (String id : cluster.ids()) {
                 leaveOnlyVotes(cluster.data(id).resolve("raft"));
+                DataFiles.makeAsOlderBuild(cluster.data(id));
                 cluster.launch(id);
             }
             leadersAreSpread(cluster, 2);
