@@ -5,6 +5,7 @@ import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.internal.support.Daemons;
+import dev.minos.kv.raft.internal.group.Conf;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.MemberCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
@@ -19,10 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -31,7 +30,6 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -363,60 +361,8 @@ public final class Membership {
         }));
     }
 
-    /** Who votes, and who only listens. */
-    private record Conf(List<RaftPeer> voters, List<RaftPeer> listeners) {
-        Stream<RaftPeer> all() {
-            return Stream.concat(voters.stream(), listeners.stream());
-        }
-
-        List<String> voterIds() {
-            return voters.stream().map(peer -> peer.getId().toString()).toList();
-        }
-
-        boolean has(String id) {
-            return all().anyMatch(peer -> peer.getId().toString().equals(id));
-        }
-
-        Conf voting(RaftPeer added) {
-            return new Conf(with(voters, added), listeners);
-        }
-
-        Conf listening(RaftPeer added) {
-            return new Conf(voters, with(listeners, added));
-        }
-
-        Conf without(String id) {
-            return new Conf(without(voters, id), without(listeners, id));
-        }
-
-        /** Ratis ignores a change of addresses or disks alone, but not of priorities. They stay equal, and so have no effect. */
-        Conf updating(UnaryOperator<RaftPeer> update) {
-            UnaryOperator<RaftPeer> next = peer -> ranked(update.apply(peer), 1);
-            return new Conf(
-                    voters.stream().map(next).toList(),
-                    listeners.stream().map(next).toList());
-        }
-
-        private RaftPeer ranked(RaftPeer peer, int raise) {
-            return RaftPeer.newBuilder(peer)
-                    .setPriority(voters.get(0).getPriority() + raise)
-                    .build();
-        }
-
-        private List<RaftPeer> with(List<RaftPeer> peers, RaftPeer added) {
-            return Stream.concat(peers.stream(), Stream.of(ranked(added, 0))).toList();
-        }
-
-        private static List<RaftPeer> without(List<RaftPeer> peers, String id) {
-            return peers.stream()
-                    .filter(peer -> !peer.getId().toString().equals(id))
-                    .toList();
-        }
-    }
-
     private Conf members() {
-        RaftConfiguration conf = division.getRaftConf();
-        return new Conf(List.copyOf(conf.getCurrentPeers()), List.copyOf(conf.getCurrentPeers(RaftPeerRole.LISTENER)));
+        return Conf.of(division.getRaftConf());
     }
 
     /**

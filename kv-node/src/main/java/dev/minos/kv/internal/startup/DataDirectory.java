@@ -1,8 +1,6 @@
 package dev.minos.kv.internal.startup;
 
-import dev.minos.kv.internal.cluster.BuildVersion;
 import dev.minos.kv.internal.cluster.ClusterRecord;
-import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.internal.support.Reasons;
 import java.io.File;
 import java.io.IOException;
@@ -32,22 +30,9 @@ import org.jspecify.annotations.Nullable;
  * then on. Any thread.
  */
 public final class DataDirectory implements AutoCloseable, ClusterRecord {
-    private static final String FORMAT = String.valueOf(BuildVersion.FORMAT);
     public static final String RAFT = "raft";
 
-    private static final String MARK = "node.properties";
     private static final String UP = "up";
-    private static final String CREATED = "created";
-    private static final String GROUPS = "groups";
-    private static final String INCARNATION = "incarnation";
-    private static final String ADMITTED = "admitted";
-    private static final String JOINED = "joined";
-    private static final String FOUNDERS = "founders";
-    private static final String CLUSTER = "cluster";
-    private static final String CLUSTER_FORMAT = "clusterFormat";
-    private static final String FOUNDING = "founding";
-    private static final String BACKUP = "backup";
-    private static final String RESTORE_INDEX = "restoreIndex";
     /** raft/GROUP/current/log_…, raft/GROUP/sm/snapshot.… */
     private static final int LOG_DEPTH = 3;
 
@@ -71,7 +56,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
             FileChannel lock = lock(root);
             try {
                 requireSpace(root, lock);
-                return new DataDirectory(root, lock, claim(root, id, groups));
+                return new DataDirectory(root, lock, NodeProperties.claim(root, id, groups));
             } catch (IOException | UnusableException e) {
                 lock.close();
                 throw e;
@@ -121,12 +106,12 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     @Override
     public boolean hasGroups() {
-        return Boolean.parseBoolean(mark.getProperty(CREATED));
+        return Boolean.parseBoolean(mark.getProperty(NodeProperties.CREATED));
     }
 
     @Override
     public void recordGroups() throws IOException {
-        update(CREATED, "true");
+        update(NodeProperties.CREATED, "true");
         Files.deleteIfExists(root.resolve(UP));
     }
 
@@ -137,24 +122,24 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     /** This disk, from its first start on; another disk with the same id has another one. */
     public String incarnation() {
-        return mark.getProperty(INCARNATION);
+        return mark.getProperty(NodeProperties.INCARNATION);
     }
 
     /** Whether the cluster has let this disk take part under its id. */
     public boolean isAdmitted() {
-        return Boolean.parseBoolean(mark.getProperty(ADMITTED));
+        return Boolean.parseBoolean(mark.getProperty(NodeProperties.ADMITTED));
     }
 
     /** @param founders those with whom this node begins a cluster; none when it comes to one that is there */
     synchronized void admit(Collection<String> founders) throws IOException {
-        mark.setProperty(ADMITTED, "true");
-        mark.setProperty(FOUNDERS, list(founders));
-        write(root.resolve(MARK), mark);
+        mark.setProperty(NodeProperties.ADMITTED, "true");
+        mark.setProperty(NodeProperties.FOUNDERS, list(founders));
+        NodeProperties.write(properties(), mark);
     }
 
     /** Whether this node has begun its cluster, and these are the members that it had then. */
     public boolean isFoundedBy(Collection<String> members) {
-        return !members.isEmpty() && list(members).equals(mark.getProperty(FOUNDERS));
+        return !members.isEmpty() && list(members).equals(mark.getProperty(NodeProperties.FOUNDERS));
     }
 
     private static String list(Collection<String> ids) {
@@ -163,7 +148,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     /** Whether this node has become a member of the cluster that it was told to join. */
     public boolean isJoined() {
-        return Boolean.parseBoolean(mark.getProperty(JOINED));
+        return Boolean.parseBoolean(mark.getProperty(NodeProperties.JOINED));
     }
 
     /** The node's addresses as its cluster last accepted them; null if an older build ran last. */
@@ -174,79 +159,78 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     synchronized void recordAddresses(String addresses) throws IOException {
         if (!addresses.equals(mark.setProperty("addresses", addresses))) {
-            write(root.resolve(MARK), mark);
+            NodeProperties.write(properties(), mark);
         }
     }
 
     public synchronized void markJoined() throws IOException {
-        mark.setProperty(JOINED, "true");
-        write(root.resolve(MARK), mark);
+        update(NodeProperties.JOINED, "true");
     }
 
     @Override
     public @Nullable UUID cluster() {
-        String cluster = mark.getProperty(CLUSTER);
+        String cluster = mark.getProperty(NodeProperties.CLUSTER);
         return cluster == null ? null : UUID.fromString(cluster);
     }
 
     @Override
     public void recordCluster(UUID cluster) throws IOException {
-        update(CLUSTER, cluster.toString());
+        update(NodeProperties.CLUSTER, cluster.toString());
     }
 
     @Override
     public int usedFormat() {
-        String used = mark.getProperty(CLUSTER_FORMAT, "");
-        return List.of("3", FORMAT).contains(used) ? Integer.parseInt(used) : 0;
+        String used = mark.getProperty(NodeProperties.CLUSTER_FORMAT, "");
+        return List.of("3", NodeProperties.FORMAT).contains(used) ? Integer.parseInt(used) : 0;
     }
 
     @Override
     public void recordFormat(int format) throws IOException {
-        update(CLUSTER_FORMAT, String.valueOf(format));
+        update(NodeProperties.CLUSTER_FORMAT, String.valueOf(format));
     }
 
     @Override
     public boolean isFounding() {
-        return Boolean.parseBoolean(mark.getProperty(FOUNDING));
+        return Boolean.parseBoolean(mark.getProperty(NodeProperties.FOUNDING));
     }
 
     @Override
     public void endFounding() throws IOException {
-        update(FOUNDING, "false");
+        update(NodeProperties.FOUNDING, "false");
     }
 
     @Override
     public @Nullable String backup() {
-        return mark.getProperty(BACKUP);
+        return mark.getProperty(NodeProperties.BACKUP);
     }
 
     void recordBackup(String checksum) throws IOException {
-        update(BACKUP, checksum);
+        update(NodeProperties.BACKUP, checksum);
     }
 
     @Override
     public long restoreIndex() {
-        return Long.parseLong(mark.getProperty(RESTORE_INDEX, "0"));
+        return Long.parseLong(mark.getProperty(NodeProperties.RESTORE_INDEX, "0"));
     }
 
     void recordRestoreIndex(long index) throws IOException {
-        update(RESTORE_INDEX, String.valueOf(index));
+        update(NodeProperties.RESTORE_INDEX, String.valueOf(index));
     }
 
     private synchronized void update(String name, String value) throws IOException {
         mark.setProperty(name, value);
-        write(root.resolve(MARK), mark);
+        NodeProperties.write(properties(), mark);
     }
 
     /** Gives an empty directory back: the id was refused, and nothing has happened here. */
     public void abandon() throws IOException {
-        Files.deleteIfExists(root.resolve(MARK));
+        Files.deleteIfExists(root.resolve(NodeProperties.FILE));
         Files.deleteIfExists(identities());
     }
 
     /** The file that says whose directory this is. */
     public Path properties() {
-        return root.resolve(MARK);
+        return root.resolve(NodeProperties.FILE);
     }
 
     public Path identities() {
@@ -283,7 +267,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     /** How many Raft groups share the keys. */
     public int groups() {
-        return Integer.parseInt(mark.getProperty(GROUPS, "1"));
+        return Integer.parseInt(mark.getProperty(NodeProperties.GROUPS, "1"));
     }
 
     public Path raft() {
@@ -291,7 +275,7 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     private static FileChannel lock(Path root) throws IOException, UnusableException {
-        boolean foreign = !Files.exists(root.resolve(MARK)) && !isEmpty(root);
+        boolean foreign = !Files.exists(root.resolve(NodeProperties.FILE)) && !isEmpty(root);
         if (foreign) {
             throw new UnusableException("the data directory " + root
                     + " is not empty and does not belong to a node: is the right volume mounted? Use an empty"
@@ -319,79 +303,9 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
 
     /** Completes a directory into which a backup has been restored. */
     public static void markRestored(Path root, String id, int groups, String checksum) throws IOException {
-        Properties mark = newMark(id, groups);
-        mark.setProperty(BACKUP, checksum);
-        write(root.resolve(MARK), mark);
-    }
-
-    private static Properties newMark(String id, int groups) {
-        Properties mark = new Properties();
-        mark.setProperty("format", FORMAT);
-        mark.setProperty(FOUNDING, "true");
-        mark.setProperty("id", id);
-        mark.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
-        mark.setProperty(INCARNATION, UUID.randomUUID().toString());
-        return mark;
-    }
-
-    private static Properties claim(Path root, String id, int groups) throws IOException, UnusableException {
-        Path file = root.resolve(MARK);
-        if (!Files.exists(file)) {
-            Properties fresh = newMark(id, groups);
-            write(file, fresh);
-            return fresh;
-        }
-        Properties properties = DurableFiles.readProperties(file);
-        String format = properties.getProperty("format", "?");
-        String owner = properties.getProperty("id", "?");
-        if (!List.of("1", "2", "3", FORMAT).contains(format)) {
-            throw new UnusableException("the data directory " + root + " has format " + format
-                    + ", and this release supports format " + FORMAT);
-        }
-        if (!owner.equals(id)) {
-            throw new UnusableException("the data directory " + root + " belongs to node " + owner + ", not to " + id
-                    + ": is the right volume mounted?");
-        }
-        String number = properties.getProperty(GROUPS, "1");
-        if (!number.matches("[1-9]\\d{0,3}")) {
-            throw new UnusableException(
-                    "the data directory " + root + " has an invalid number of groups: '" + number + "'");
-        }
-        String cluster = properties.getProperty(CLUSTER);
-        if (cluster != null && !cluster.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
-            throw new UnusableException("the data directory " + root + " has a malformed cluster identity in " + MARK);
-        }
-        if (!properties.getProperty(RESTORE_INDEX, "0").matches("\\d{1,15}")) {
-            throw new UnusableException("the data directory " + root + " has a malformed restore index in " + MARK);
-        }
-        boolean hasTakenPart = properties.containsKey(BACKUP)
-                || !properties.containsKey(INCARNATION)
-                || Boolean.parseBoolean(properties.getProperty(ADMITTED));
-        if (!hasTakenPart) {
-            properties.setProperty(GROUPS, String.valueOf(Math.max(1, groups)));
-            write(file, properties);
-        } else if (groups != 0 && groups != Integer.parseInt(number)) {
-            throw new UnusableException("the data directory " + root + " has --groups " + number + ", not " + groups
-                    + ": the number is fixed when a cluster starts for the first time");
-        }
-        if (!properties.containsKey(INCARNATION)) {
-            // Written by a release that knew no incarnations: it took part already.
-            properties.setProperty(INCARNATION, UUID.randomUUID().toString());
-            properties.setProperty(ADMITTED, "true");
-            properties.setProperty(JOINED, "true");
-            write(file, properties);
-        }
-        if (!format.equals(FORMAT)) {
-            properties.setProperty("format", FORMAT);
-            properties.setProperty(FOUNDING, "false");
-            write(file, properties);
-        }
-        return properties;
-    }
-
-    /** Without a durable mark, this node would take itself for a new one after a power failure. */
-    private static void write(Path mark, Properties properties) throws IOException {
-        DurableFiles.replace(mark, "lock.mark", properties);
+        Properties mark = NodeProperties.fresh(id, groups);
+        mark.setProperty(NodeProperties.BACKUP, checksum);
+        NodeProperties.write(root.resolve(NodeProperties.FILE), mark);
     }
 
     @Override

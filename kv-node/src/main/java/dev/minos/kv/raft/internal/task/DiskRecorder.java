@@ -5,6 +5,7 @@ import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.Peer;
+import dev.minos.kv.raft.internal.group.Conf;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.security.Tls;
 import java.time.Duration;
@@ -13,10 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +73,6 @@ public final class DiskRecorder extends Chore {
     }
 
     private static List<RaftPeer> members(KvGroup group) {
-        RaftConfiguration members = group.division().getRaftConf();
-        return Stream.concat(
-                        members.getCurrentPeers().stream(), members.getCurrentPeers(RaftPeerRole.LISTENER).stream())
-                .toList();
+        return Conf.of(group.division().getRaftConf()).all().toList();
     }
 }
