@@ -4,6 +4,7 @@ import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.call.ConnectQueue;
 import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.ExpectedCluster;
 import dev.minos.kv.client.internal.call.Lanes;
 import dev.minos.kv.client.internal.call.Settings;
 import java.net.URI;
@@ -28,6 +29,7 @@ public final class AsyncKvClient {
     private final Settings settings;
     private final Connections http;
     private final Endpoints endpoints;
+    private final ExpectedCluster expected;
     private final Lanes lanes = new Lanes();
     private final Leases leases;
     private final Map<URI, ConnectQueue> connectQueues = new ConcurrentHashMap<>();
@@ -36,6 +38,7 @@ public final class AsyncKvClient {
         this.settings = settings;
         this.http = http;
         this.endpoints = new Endpoints(settings.endpoints());
+        this.expected = new ExpectedCluster(settings, http, endpoints);
         this.leases = new Leases(this);
     }
 
@@ -91,12 +94,12 @@ public final class AsyncKvClient {
         Lanes.Lane lane = lanes.take();
         String key = lane.nextKey();
         Call.Need need = new Call.Need(
-                origin -> authorized(mutation.request().apply(origin)).header("Idempotency-Key", key),
+                origin -> settings.authorize(mutation.request().apply(origin)).header("Idempotency-Key", key),
                 mutation.effect(),
                 Call.Need.Wanted.LEADER,
                 mutation.key(),
                 mutation.what());
-        return new Call(http, endpoints, attempt, deadline, need)
+        return new Call(this, attempt, deadline, need)
                 .begin()
                 .whenComplete((answer, failure) -> lanes.giveBack(lane));
     }
@@ -221,7 +224,7 @@ public final class AsyncKvClient {
     private Call.Need reading(String path, String accept, Level level, @Nullable Bytes key, String what) {
         return new Call.Need(
                 origin ->
-                        authorized(HttpRequest.newBuilder(origin.resolve(path)).header("Accept", accept)),
+                        settings.authorize(HttpRequest.newBuilder(origin.resolve(path)).header("Accept", accept)),
                 Call.Need.Effect.READS,
                 level == Level.STALE ? Call.Need.Wanted.ANY : Call.Need.Wanted.LEADER,
                 key,
@@ -229,17 +232,13 @@ public final class AsyncKvClient {
     }
 
     private CompletableFuture<Answer> call(Call.Need need) {
-        return new Call(http, endpoints, settings.attempt(), settings.deadline(), need).begin();
-    }
-
-    private HttpRequest.Builder authorized(HttpRequest.Builder request) {
-        return settings.token() == null ? request : request.header("Authorization", "Bearer " + settings.token());
+        return new Call(this, settings.attempt(), settings.deadline(), need).begin();
     }
 
     /** The request of a watch, which gets a stream instead of one response. */
     HttpRequest watchRequest(URI origin, Bytes prefix, @Nullable String cursor) {
         HttpRequest.Builder request =
-                authorized(HttpRequest.newBuilder(origin.resolve("/watch?prefix=" + prefix.percentEncoded()))
+                settings.authorize(HttpRequest.newBuilder(origin.resolve("/watch?prefix=" + prefix.percentEncoded()))
                         .header("Accept", "text/event-stream"));
         return cursor == null
                 ? request.build()
@@ -256,6 +255,10 @@ public final class AsyncKvClient {
 
     Endpoints endpoints() {
         return endpoints;
+    }
+
+    ExpectedCluster expected() {
+        return expected;
     }
 
     Settings settings() {

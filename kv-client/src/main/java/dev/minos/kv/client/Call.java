@@ -2,6 +2,7 @@ package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.Connections;
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.ExpectedCluster;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketException;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ final class Call {
 
     private final Connections http;
     private final Endpoints endpoints;
+    private final ExpectedCluster expected;
     private final Duration attempt;
     private final Need need;
     private final long deadlineNanos;
@@ -50,6 +53,7 @@ final class Call {
     /** Who sent this call to the node that it asks now. */
     private @Nullable URI sender;
 
+    private String cluster = ExpectedCluster.UNKNOWN;
     private boolean mayHaveHappened;
     private int failures;
     private String lastTrouble = "no node responded";
@@ -82,9 +86,10 @@ final class Call {
         }
     }
 
-    Call(Connections http, Endpoints endpoints, Duration attempt, Duration deadline, Need need) {
-        this.http = http;
-        this.endpoints = endpoints;
+    Call(AsyncKvClient client, Duration attempt, Duration deadline, Need need) {
+        this.http = client.http();
+        this.endpoints = client.endpoints();
+        this.expected = client.expected();
         this.attempt = attempt;
         this.need = need;
         this.deadlineNanos = System.nanoTime() + deadline.toNanos();
@@ -98,8 +103,18 @@ final class Call {
 
     /** Fails with a {@link KvException} only. */
     CompletableFuture<Answer> begin() {
-        send(need.wanted() == Need.Wanted.LEADER ? endpoints.leaderFirst(need.key()) : endpoints.nearest(), 0);
+        sendAfterSurvey(
+                () -> need.wanted() == Need.Wanted.LEADER ? endpoints.leaderFirst(need.key()) : endpoints.nearest());
         return result;
+    }
+
+    private void sendAfterSurvey(Supplier<URI> origin) {
+        expected.surveyed(Duration.ofNanos(deadlineNanos - System.nanoTime()))
+                .thenRun(() -> send(origin.get(), 0))
+                .exceptionally(bug -> {
+                    result.completeExceptionally(bug);
+                    return null;
+                });
     }
 
     private void send(URI origin, int hops) {
@@ -108,8 +123,16 @@ final class Call {
             giveUp();
             return;
         }
-        HttpRequest request = need.at()
-                .apply(origin)
+        // A write that may have happened in one cluster is never repeated in another.
+        if (need.effect() == Need.Effect.READS || !mayHaveHappened || cluster.equals(ExpectedCluster.UNKNOWN)) {
+            cluster = expected.current();
+        }
+        if (expected.excludes(origin, cluster)) {
+            lastTrouble = origin + " was skipped";
+            tryAgain(origin);
+            return;
+        }
+        HttpRequest request = expected.restrict(need.at().apply(origin), cluster)
                 .timeout(Duration.ofNanos(Math.min(leftNanos, attempt.toNanos())))
                 .build();
         CompletableFuture<HttpResponse<byte[]>> exchange =
@@ -132,6 +155,7 @@ final class Call {
     }
 
     private void answered(URI origin, int hops, Answer answer) {
+        expected.heard(origin, answer.headers());
         switch (answer.meaning(need.effect())) {
             case RESULT -> {
                 remember(origin, answer);
@@ -230,7 +254,7 @@ final class Call {
         URI next = next(origin);
         failures++;
         if (failures < endpoints.size()) {
-            send(next, 0);
+            sendAfterSurvey(() -> next);
             return;
         }
         int round = failures / endpoints.size();
@@ -241,7 +265,7 @@ final class Call {
             giveUp();
             return;
         }
-        after(http, Duration.ofMillis(Math.min(pause, left))).execute(() -> send(next, 0));
+        after(http, Duration.ofMillis(Math.min(pause, left))).execute(() -> sendAfterSurvey(() -> next));
     }
 
     /**
@@ -257,6 +281,7 @@ final class Call {
     }
 
     private void giveUp() {
+        lastTrouble += expected.conflict(cluster);
         KvException outcome;
         if (need.effect() == Need.Effect.READS) {
             outcome = new UnavailableException(need.what() + " timed out; last error: " + lastTrouble);

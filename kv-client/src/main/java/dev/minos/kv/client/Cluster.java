@@ -2,6 +2,7 @@ package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.call.Endpoints;
+import dev.minos.kv.client.internal.call.ExpectedCluster;
 import dev.minos.kv.client.internal.call.Settings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,9 +72,7 @@ public final class Cluster {
     }
 
     private ClusterStatus statusAt(URI origin) throws IOException {
-        HttpResponse<byte[]> response =
-                await(client.http().sendAsync(request(origin, "/status"), HttpResponse.BodyHandlers.ofByteArray()));
-        Answer answer = Answer.of(response);
+        Answer answer = Answer.of(get(origin, "/status", HttpResponse.BodyHandlers.ofByteArray()));
         Map<String, @Nullable Object> json = answer.json();
         if (answer.status() != 200 || json == null || !json.containsKey("members")) {
             throw failure(answer);
@@ -122,8 +122,7 @@ public final class Cluster {
     }
 
     private BackupDownload openBackup(URI origin) throws IOException {
-        HttpResponse<InputStream> response =
-                await(client.http().sendAsync(request(origin, "/backup"), HttpResponse.BodyHandlers.ofInputStream()));
+        HttpResponse<InputStream> response = get(origin, "/backup", HttpResponse.BodyHandlers.ofInputStream());
         Optional<String> node = response.headers().firstValue("Minos-Node");
         if (response.statusCode() == 200 && node.isPresent()) {
             return new BackupDownload(
@@ -159,11 +158,18 @@ public final class Cluster {
         return new IOException(answer.message());
     }
 
-    private HttpRequest request(URI origin, String path) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(origin.resolve(path)).timeout(attempt());
-        String token = client.settings().token();
-        return (token == null ? request : request.header("Authorization", "Bearer " + token)).build();
+    private <T> HttpResponse<T> get(URI origin, String path, HttpResponse.BodyHandler<T> body) throws IOException {
+        ExpectedCluster expected = client.expected();
+        expected.surveyed(attempt()).join();
+        String cluster = expected.current();
+        if (expected.excludes(origin, cluster)) {
+            throw new IOException("skipped");
+        }
+        HttpRequest.Builder request = client.settings()
+                .authorize(HttpRequest.newBuilder(origin.resolve(path)).timeout(attempt()));
+        HttpResponse<T> response = await(client.http().sendAsync(expected.restrict(request, cluster).build(), body));
+        expected.heard(origin, response.headers());
+        return response;
     }
 
     private Duration attempt() {
@@ -188,14 +194,19 @@ public final class Cluster {
 
     private <T> T atAnyNode(String what, Attempt<T> attempt) {
         long deadline = System.nanoTime() + client.settings().deadline().toNanos();
+        client.expected().surveyed(attempt()).join();
         URI origin = client.endpoints().nearest();
+        // The error of a node that responds must not be hidden by those of dead ones.
+        Map<URI, String> errors = new LinkedHashMap<>();
         while (true) {
             try {
                 return attempt.at(origin);
             } catch (IOException e) {
+                errors.put(origin, origin + ": " + e.getMessage());
                 if (System.nanoTime() - deadline >= 0) {
-                    throw new UnavailableException(
-                            "no node sent " + what + " in time; last error: " + origin + ": " + e.getMessage());
+                    throw new UnavailableException("no node sent " + what + " in time; last error: "
+                            + String.join("; ", errors.values())
+                            + client.expected().conflict(client.expected().current()));
                 }
             }
             origin = client.endpoints().behind(origin);

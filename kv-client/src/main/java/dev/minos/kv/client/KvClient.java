@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Nodes.</b> It is given one or more nodes, sends requests to the leader, and fails over when a node does not
  * respond. It tries every address of a host name, and discovers further nodes from the responses.
  *
+ * <p><b>One cluster.</b> It uses the cluster that most of its responding endpoints are in, and changes to another only
+ * when all of its endpoints are in that one.
+ *
  * <p><b>Retries.</b> A call is retried until its deadline. That is safe: a read changes nothing, and every write has an
  * idempotency key, by which the cluster executes it once, however often it arrives and wherever.
  *

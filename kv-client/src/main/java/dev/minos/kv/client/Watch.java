@@ -2,6 +2,7 @@ package dev.minos.kv.client;
 
 import dev.minos.kv.client.internal.call.ClientJson;
 import dev.minos.kv.client.internal.call.ConnectQueue;
+import dev.minos.kv.client.internal.call.ExpectedCluster;
 import dev.minos.kv.client.internal.sse.EventParser;
 import dev.minos.kv.client.internal.sse.LineSplitter;
 import java.io.IOException;
@@ -30,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe, but the order is kept only if one thread at a time calls {@link #next}.
  */
 public final class Watch implements AutoCloseable {
-    static final String CLUSTER = "Minos-Cluster";
-    static final String UNKNOWN = "unknown";
+    static final String CLUSTER = ExpectedCluster.HEADER;
+    static final String UNKNOWN = ExpectedCluster.UNKNOWN;
 
     private static final int MOST_WAITING = 500;
     /** The node sends something every five seconds. */
@@ -68,18 +69,20 @@ public final class Watch implements AutoCloseable {
 
     /** Returns when a node has confirmed the start of the watch; every later change is delivered. */
     void begin() {
+        long deadline = System.nanoTime() + client.settings().deadline().toNanos();
+        client.expected().surveyed(client.settings().deadline()).join();
         URI nearest = client.endpoints().nearest();
         // Throws here, on the caller's thread, if the cursor or the token cannot be sent.
         client.watchRequest(nearest, prefix, cursor());
         client.connectQueue(nearest).addFirst(attempt(nearest));
         Call.after(client.http(), CHECK).execute(this::check);
-        long deadline = System.nanoTime() + client.settings().deadline().toNanos();
         synchronized (lock) {
             while (received == null && failure == null) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     close();
-                    throw new UnavailableException("no node accepted the watch in time");
+                    throw new UnavailableException("no node accepted the watch in time"
+                            + client.expected().conflict(client.expected().current()));
                 }
                 try {
                     TimeUnit.NANOSECONDS.timedWait(lock, left);
@@ -268,6 +271,7 @@ public final class Watch implements AutoCloseable {
 
         HttpResponse.BodySubscriber<byte[]> body(HttpResponse.ResponseInfo info) {
             responded.complete(true);
+            client.expected().heard(origin, info.headers());
             info.headers().firstValue(CLUSTER).ifPresent(this::identify);
             return info.statusCode() == 200
                     ? HttpResponse.BodySubscribers.fromSubscriber(this, unused -> new byte[0])
@@ -280,7 +284,10 @@ public final class Watch implements AutoCloseable {
                 if (theirs.equals(UNKNOWN)) {
                     Call.after(client.http(), Duration.ofSeconds(1)).execute(this::abandon);
                 }
-                if (cluster.equals(UNKNOWN)) {
+                if (cluster.equals(UNKNOWN) && isForeign(theirs)) {
+                    cancel();
+                    client.http().executor().execute(this::abandon);
+                } else if (cluster.equals(UNKNOWN)) {
                     cluster = theirs;
                 } else if (!cluster.equals(theirs)) {
                     cancel();
@@ -290,6 +297,11 @@ public final class Watch implements AutoCloseable {
                     }
                 }
             }
+        }
+
+        private boolean isForeign(String theirs) {
+            String ours = client.expected().current();
+            return client.expected().excludes(origin, ours) || !(ours.equals(UNKNOWN) || ours.equals(theirs));
         }
 
         void abandon() {

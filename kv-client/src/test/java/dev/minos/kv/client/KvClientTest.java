@@ -75,7 +75,9 @@ final class KvClientTest {
             follower.then(307, NO_LEADER, "Location", nobody() + "/key/a");
             leader.then(200, DONE);
             assertEquals(7, client.put("a", "1"));
-            assertEquals(1, follower.asked.size());
+            assertEquals(
+                    List.of("GET /status", "PUT /key/a"),
+                    follower.asked.stream().map(FakeNode.Asked::line).toList());
         }
     }
 

@@ -13,6 +13,7 @@ import dev.minos.kv.http.internal.request.ClientTimeouts;
 import dev.minos.kv.http.internal.request.Framing;
 import dev.minos.kv.http.internal.request.Route;
 import dev.minos.kv.http.internal.request.Target;
+import dev.minos.kv.http.internal.response.ClusterHeader;
 import dev.minos.kv.http.internal.response.Forwarder;
 import dev.minos.kv.http.internal.response.Hold;
 import dev.minos.kv.http.internal.response.Replies;
@@ -67,7 +68,11 @@ public final class HttpServer implements AutoCloseable {
 
     /** What is served once the node has started, with what is served before. */
     private record Serving(
-            RaftNode raft, Replies replies, WatchHandler watches, ConsulApi consul, List<Route> routes) {}
+            RaftNode raft, Replies replies, WatchHandler watches, ConsulApi consul, List<Route> routes) {
+        ClusterHeader cluster() {
+            return new ClusterHeader(raft);
+        }
+    }
 
     private HttpServer(HttpSettings settings, IdentityHandler identity, PeerHttp peers, Executor executor)
             throws IOException {
@@ -111,7 +116,7 @@ public final class HttpServer implements AutoCloseable {
     /** Starts serving requests. */
     public void serve(RaftNode raft) {
         Forwarder forwarder =
-                new Forwarder(raft.id(), peers, settings.writeTimeout().plusSeconds(3), capacity, executor);
+                new Forwarder(raft, peers, settings.writeTimeout().plusSeconds(3), capacity, executor);
         Replies replies = new Replies(
                 raft, peers, settings.limits(), settings.onFollower() == OnFollower.REDIRECT ? null : forwarder);
         WatchHandler watches = new WatchHandler(raft, replies);
@@ -157,6 +162,12 @@ public final class HttpServer implements AutoCloseable {
             if (route.method().equals(method)) {
                 metrics.observe(exchange, route, target);
                 guard.admit(exchange, route, target);
+                // After the guard, because the refusal reveals the identity.
+                if (now != null && route.access() != Route.Access.EVERYBODY && now.cluster().isMisdirected(exchange)) {
+                    BodyReader.leave(exchange);
+                    now.cluster().refuse(exchange);
+                    return;
+                }
                 String refusal = admission.admit(exchange, priority(exchange, route, target));
                 if (refusal != null) {
                     throw new BadRequestException(503, refusal);

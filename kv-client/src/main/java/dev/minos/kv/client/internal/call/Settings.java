@@ -2,6 +2,7 @@ package dev.minos.kv.client.internal.call;
 
 import dev.minos.kv.client.Level;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,11 @@ public record Settings(List<URI> endpoints, @Nullable String token, Level level,
         if (deadline.isNegative() || deadline.isZero() || attempt.isNegative() || attempt.isZero()) {
             throw new IllegalArgumentException("a deadline must be positive");
         }
+    }
+
+    /** Adds the token, if there is one. */
+    public HttpRequest.Builder authorize(HttpRequest.Builder request) {
+        return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.minos.kv.http.internal.access;
 
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.internal.request.PeerCalls;
+import dev.minos.kv.http.internal.response.ClusterHeader;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.UnconfirmedReadException;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -31,7 +33,9 @@ public record LeaderClient(RaftNode raft, PeerHttp peers, PeerCalls calls) {
             return CompletableFuture.failedFuture(new UnconfirmedReadException("no leader is known"));
         }
         URI uri = peers.uri(address, "/read-index" + query(group));
-        return calls.send(uri, Map.of(FOLLOWER, raft.id()), null).thenApply(reply -> {
+        Map<String, String> headers = new HashMap<>(new ClusterHeader(raft).forLeader());
+        headers.put(FOLLOWER, raft.id());
+        return calls.send(uri, headers, null).thenApply(reply -> {
             String body = new String(reply.body(), StandardCharsets.UTF_8);
             Matcher index = INDEX.matcher(body);
             if (reply.status() != 200 || !index.find()) {
@@ -47,11 +51,11 @@ public record LeaderClient(RaftNode raft, PeerHttp peers, PeerCalls calls) {
         if (address == null) {
             return CompletableFuture.failedFuture(new UnconfirmedReadException("no leader is known"));
         }
-        HttpRequest request = peers.request(address, path + query(group))
+        HttpRequest.Builder request = peers.request(address, path + query(group))
                 .timeout(CHANGE_TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                .build();
-        return peers.client().sendAsync(request, HttpResponse.BodyHandlers.ofString());
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+        new ClusterHeader(raft).forLeader().forEach(request::header);
+        return peers.client().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private @Nullable String leaderAddress(KvGroup group) {

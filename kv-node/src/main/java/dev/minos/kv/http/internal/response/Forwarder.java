@@ -8,6 +8,7 @@ import dev.minos.kv.internal.memory.Budget;
 import dev.minos.kv.internal.memory.Capacity;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.memory.Share;
+import dev.minos.kv.raft.RaftNode;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderMap;
@@ -62,6 +63,7 @@ public final class Forwarder {
             "date");
 
     private final String id;
+    private final ClusterHeader cluster;
     private final PeerHttp peers;
     private final Duration timeout;
     private final Executor executor;
@@ -81,8 +83,9 @@ public final class Forwarder {
     }
 
     /** @param timeout longer than a leader takes to give up a write, so that its own answer arrives first */
-    public Forwarder(String id, PeerHttp peers, Duration timeout, Capacity capacity, Executor executor) {
-        this.id = id;
+    public Forwarder(RaftNode raft, PeerHttp peers, Duration timeout, Capacity capacity, Executor executor) {
+        this.id = raft.id();
+        this.cluster = new ClusterHeader(raft);
         this.peers = peers;
         this.timeout = timeout;
         this.executor = executor;
@@ -180,6 +183,7 @@ public final class Forwarder {
                 header.forEach(value -> request.header(name, value));
             }
         }
+        cluster.forLeader().forEach(request::setHeader);
         return request.header(FORWARDED_BY.toString(), id).build();
     }
 
@@ -193,6 +197,13 @@ public final class Forwarder {
     }
 
     private void answer(HttpServerExchange exchange, HttpResponse<Relay> reply, Share slot) {
+        if (reply.statusCode() == 503 && cluster.isForeign(reply.headers())) {
+            reply.body().discard();
+            slot.close();
+            Replies.sendError(
+                    exchange, 503, "no_leader", "a node of another cluster has the leader's address; try again", true);
+            return;
+        }
         String error = reply.headers().firstValue(Replies.ERROR.toString()).orElse("");
         if (Hold.retries(
                 exchange,

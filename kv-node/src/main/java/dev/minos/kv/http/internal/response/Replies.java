@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,6 @@ public record Replies(
     private static final HttpString TERM = new HttpString("Minos-Term");
     private static final HttpString INDEX = new HttpString("Minos-Index");
     private static final HttpString GROUP = new HttpString("Minos-Group");
-    private static final HttpString CLUSTER = new HttpString("Minos-Cluster");
 
     static final HttpString ERROR = new HttpString("Minos-Error");
     static final HttpString DEFINITE = new HttpString("Minos-Definite");
@@ -88,9 +86,9 @@ public record Replies(
         }
     }
 
-    /** Names the cluster in which the log positions of this response are valid. */
+    /** Names the cluster in which the log positions or the redirect of this response are valid. */
     public void markCluster(HttpServerExchange exchange) {
-        exchange.getResponseHeaders().put(CLUSTER, Objects.toString(raft.clusterId(), "unknown"));
+        new ClusterHeader(raft).mark(exchange);
     }
 
     /** An error that says nothing of the group. */
@@ -178,6 +176,7 @@ public record Replies(
         String query = exchange.getQueryString().isEmpty() ? "" : "?" + exchange.getQueryString();
         String path = Target.of(exchange).path();
         exchange.getResponseHeaders().put(Headers.LOCATION, peers.location(address, path + query));
+        markCluster(exchange);
         sendError(exchange, 307, "not_leader", "the leader is " + leader + " at " + address, true);
     }
 
