@@ -99,9 +99,7 @@ public final class AsyncKvClient {
                 Call.Need.Wanted.LEADER,
                 mutation.key(),
                 mutation.what());
-        return new Call(this, attempt, deadline, need)
-                .begin()
-                .whenComplete((answer, failure) -> lanes.giveBack(lane));
+        return new Call(this, attempt, deadline, need).begin().whenComplete((answer, failure) -> lanes.giveBack(lane));
     }
 
     private <T> CompletableFuture<T> send(Mutation mutation, Function<Answer, T> result) {
@@ -223,8 +221,8 @@ public final class AsyncKvClient {
 
     private Call.Need reading(String path, String accept, Level level, @Nullable Bytes key, String what) {
         return new Call.Need(
-                origin ->
-                        settings.authorize(HttpRequest.newBuilder(origin.resolve(path)).header("Accept", accept)),
+                origin -> settings.authorize(
+                        HttpRequest.newBuilder(origin.resolve(path)).header("Accept", accept)),
                 Call.Need.Effect.READS,
                 level == Level.STALE ? Call.Need.Wanted.ANY : Call.Need.Wanted.LEADER,
                 key,

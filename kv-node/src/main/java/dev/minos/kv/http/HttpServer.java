@@ -67,8 +67,7 @@ public final class HttpServer implements AutoCloseable {
     private volatile boolean isClosing;
 
     /** What is served once the node has started, with what is served before. */
-    private record Serving(
-            RaftNode raft, Replies replies, WatchHandler watches, ConsulApi consul, List<Route> routes) {
+    private record Serving(RaftNode raft, Replies replies, WatchHandler watches, ConsulApi consul, List<Route> routes) {
         ClusterHeader cluster() {
             return new ClusterHeader(raft);
         }
@@ -115,8 +114,7 @@ public final class HttpServer implements AutoCloseable {
 
     /** Starts serving requests. */
     public void serve(RaftNode raft) {
-        Forwarder forwarder =
-                new Forwarder(raft, peers, settings.writeTimeout().plusSeconds(3), capacity, executor);
+        Forwarder forwarder = new Forwarder(raft, peers, settings.writeTimeout().plusSeconds(3), capacity, executor);
         Replies replies = new Replies(
                 raft, peers, settings.limits(), settings.onFollower() == OnFollower.REDIRECT ? null : forwarder);
         WatchHandler watches = new WatchHandler(raft, replies);
@@ -163,7 +161,9 @@ public final class HttpServer implements AutoCloseable {
                 metrics.observe(exchange, route, target);
                 guard.admit(exchange, route, target);
                 // After the guard, because the refusal reveals the identity.
-                if (now != null && route.access() != Route.Access.EVERYBODY && now.cluster().isMisdirected(exchange)) {
+                if (now != null
+                        && route.access() != Route.Access.EVERYBODY
+                        && now.cluster().isMisdirected(exchange)) {
                     BodyReader.leave(exchange);
                     now.cluster().refuse(exchange);
                     return;

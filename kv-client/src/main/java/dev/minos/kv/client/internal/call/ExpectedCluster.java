@@ -112,7 +112,8 @@ public final class ExpectedCluster {
     private synchronized CompletableFuture<?> survey() {
         if (survey == null || survey.isDone()) {
             CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
-            CompletableFuture.allOf(told.stream().map(origin -> ask(origin, over)).toArray(CompletableFuture<?>[]::new))
+            CompletableFuture.allOf(
+                            told.stream().map(origin -> ask(origin, over)).toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, someFailed) -> over.complete(null));
             survey = over.thenRunAsync(this::choose, http.executor());
         }
@@ -137,7 +138,8 @@ public final class ExpectedCluster {
                         record(origin, cluster);
                     }
                     if (ClientJson.objects(status, "members").size() >= told.size()) {
-                        long graceNanos = Math.min(GRACE.toNanos(), settings.deadline().toNanos() / 4);
+                        long graceNanos =
+                                Math.min(GRACE.toNanos(), settings.deadline().toNanos() / 4);
                         over.completeOnTimeout(null, graceNanos, TimeUnit.NANOSECONDS);
                     }
                 });

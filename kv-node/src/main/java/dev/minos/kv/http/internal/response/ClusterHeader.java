@@ -29,8 +29,9 @@ public record ClusterHeader(RaftNode raft) {
     /** The status is 503, so that clients and proxies try another node. */
     public void refuse(HttpServerExchange exchange) {
         mark(exchange);
-        String message = "the request is for cluster " + exchange.getRequestHeaders().getFirst(NAME) + ", but "
-                + raft.id() + " is in cluster " + own() + "; check its address, and whether its volume is mounted";
+        String message =
+                "the request is for cluster " + exchange.getRequestHeaders().getFirst(NAME) + ", but " + raft.id()
+                        + " is in cluster " + own() + "; check its address, and whether its volume is mounted";
         Replies.sendError(exchange, 503, "wrong_cluster", message, true);
     }
 
@@ -43,7 +44,9 @@ public record ClusterHeader(RaftNode raft) {
     /** Whether the leader's response to such a request came from another cluster. */
     boolean isForeign(HttpHeaders response) {
         return raft.clusterId() != null
-                && response.firstValue(NAME.toString()).filter(theirs -> !theirs.equals(own())).isPresent();
+                && response.firstValue(NAME.toString())
+                        .filter(theirs -> !theirs.equals(own()))
+                        .isPresent();
     }
 
     private String own() {
