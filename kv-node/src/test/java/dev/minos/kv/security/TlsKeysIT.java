@@ -2,6 +2,7 @@ package dev.minos.kv.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Level;
@@ -10,11 +11,15 @@ import dev.minos.kv.internal.pem.PemFile;
 import dev.minos.kv.internal.pem.PemManagers;
 import dev.minos.kv.internal.pem.TestKeys;
 import dev.minos.testing.TakesLong;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every form of key works for HTTPS and for Raft, also between nodes that have different ones. */
@@ -22,6 +27,34 @@ import org.junit.jupiter.api.io.TempDir;
 final class TlsKeysIT {
     @TempDir
     Path directory;
+
+    /** On musl, loading BoringSSL can crash the JVM, so Raft must not load it either. */
+    @Test
+    @TakesLong
+    @EnabledOnOs(OS.LINUX)
+    void raftDoesNotLoadBoringSsl() throws Exception {
+        TestKeys keys = TestKeys.of("Ed25519");
+        String pem = TestKeys.write(
+                        directory.resolve("n.pem"),
+                        keys.certificate(),
+                        keys.pair().getPrivate())
+                .toString();
+        Path authority = TestKeys.write(directory.resolve("ca.pem"), keys.certificate());
+        SSLContext tls = PemManagers.context(null, PemManagers.trusting(new PemFile("ca", authority)));
+        String[] flags = {"--tls-cert", pem, "--tls-key", pem, "--tls-ca", authority.toString()};
+        try (TestCluster cluster = TestCluster.prepareSecured(directory, 2, tls, "unused", flags)
+                .withProcesses("n1")
+                .start()) {
+            cluster.makeLeader("n2");
+            cluster.makeLeader("n1");
+            cluster.put("k", "v");
+
+            String maps = Files.readString(
+                    Path.of("/proc/" + cluster.node("n1").process().pid() + "/maps"));
+            assertTrue(maps.contains("rocksdb") && !maps.contains("tcnative"), maps);
+            assertTrue(cluster.log("n1").contains("HTTPS uses the JDK's TLS, because "), cluster.log("n1"));
+        }
+    }
 
     @Test
     @TakesLong

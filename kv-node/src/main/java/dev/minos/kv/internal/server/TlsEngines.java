@@ -2,6 +2,11 @@ package dev.minos.kv.internal.server;
 
 import dev.minos.kv.internal.pem.LoadedKeys;
 import dev.minos.kv.security.Tls;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,11 +37,9 @@ final class TlsEngines {
     /** Any thread may call the result. */
     static Supplier<SSLEngine> of(Tls tls) {
         SSLContext jdk = tls.server();
-        SslContext boringSsl = Boolean.getBoolean("minos.tls.jdk")
-                ? null
-                : boringSsl(LoadedKeys.of(tls).keys(), jdk.createSSLEngine());
-        log.info("HTTPS uses {}", boringSsl == null ? "the JDK's TLS" : "BoringSSL");
+        SslContext boringSsl = boringSsl(LoadedKeys.of(tls).keys(), jdk.createSSLEngine());
         if (boringSsl != null) {
+            log.info("HTTPS uses BoringSSL");
             return () -> boringSsl.newEngine(ByteBufAllocator.DEFAULT);
         }
         return () -> {
@@ -50,7 +53,9 @@ final class TlsEngines {
     /** @param jdk has the protocols and cipher suites that the JVM's security settings allow */
     private static @Nullable SslContext boringSsl(X509KeyManager keys, SSLEngine jdk) {
         String alias = keys.chooseClientAlias(new String[] {"EC", "RSA"}, null, null);
-        if (alias == null || !OpenSsl.isAvailable()) {
+        String obstacle = obstacle(alias);
+        if (obstacle != null) {
+            log.info("HTTPS uses the JDK's TLS, because {}", obstacle);
             return null;
         }
         try {
@@ -64,8 +69,32 @@ final class TlsEngines {
                     .ciphers(List.of(jdk.getEnabledCipherSuites()), SupportedCipherSuiteFilter.INSTANCE)
                     .build();
         } catch (SSLException e) {
-            log.warn("BoringSSL cannot use the certificate: {}", e.getMessage());
+            log.warn("HTTPS uses the JDK's TLS, because BoringSSL cannot use the certificate: {}", e.getMessage());
             return null;
+        }
+    }
+
+    /** Why BoringSSL cannot be used, or null. Only the last check loads it. */
+    private static @Nullable String obstacle(@Nullable String alias) {
+        if (Boolean.getBoolean("minos.tls.jdk")) {
+            return "minos.tls.jdk is set";
+        }
+        // Loading it crashes the JVM on Alpine for arm64: https://github.com/netty/netty-tcnative/pull/997
+        if (isMusl(Path.of("/proc/self/maps"))) {
+            return "BoringSSL is not built for musl, the C library of this system";
+        }
+        if (alias == null) {
+            return "the key is neither RSA nor EC";
+        }
+        return OpenSsl.isAvailable() ? null : "BoringSSL cannot be loaded: " + OpenSsl.unavailabilityCause();
+    }
+
+    /** @param maps lists the files that this process has mapped, since musl may be installed beside glibc */
+    static boolean isMusl(Path maps) {
+        try (Stream<String> lines = Files.lines(maps, StandardCharsets.ISO_8859_1)) {
+            return lines.anyMatch(line -> line.contains("/ld-musl-") || line.contains("musl/libc.so"));
+        } catch (IOException | UncheckedIOException notLinux) {
+            return false;
         }
     }
 }
