@@ -24,8 +24,14 @@ import org.apache.ratis.util.FileUtils;
  * @param created when the backup was taken
  * @param groups the number of Raft groups, which the restored cluster keeps
  * @param sha256 the backup's checksum, in hexadecimal
+ * @param possiblyStale whether the backup was taken without a quorum's confirmation, and may lack acknowledged writes
  */
-public record Restore(Instant created, int groups, String sha256) {
+public record Restore(Instant created, int groups, String sha256, boolean possiblyStale) {
+    /** The restore of an ordinary backup. */
+    public Restore(Instant created, int groups, String sha256) {
+        this(created, groups, sha256, false);
+    }
+
     /**
      * Reads a backup once, in bounded memory. If that fails, the file system is left as it was.
      *
@@ -48,7 +54,7 @@ public record Restore(Instant created, int groups, String sha256) {
                 GroupBackups.restore(reader, raft);
                 String checksum = reader.finish();
                 DataDirectory.markRestored(directory, node.id(), reader.groups(), checksum);
-                return new Restore(reader.created(), reader.groups(), checksum);
+                return new Restore(reader.created(), reader.groups(), checksum, reader.isPossiblyStale());
             } catch (IOException | RuntimeException e) {
                 undo(directory, missing, e);
                 throw e;

@@ -67,6 +67,16 @@ final class RestoreTest {
         assertThrows(InvalidBackupException.class, () -> read(Arrays.copyOf(whole, whole.length + 1)));
     }
 
+    /** The checksum follows from the documented layout of format 4, which earlier releases read. */
+    @Test
+    void anOrdinaryBackupHasNoMarkAndKeepsItsBytes() throws IOException {
+        Restore restored = Restore.run(new ByteArrayInputStream(backup()), "b", directory, "n1");
+        assertEquals(
+                new Restore(
+                        Instant.EPOCH, 2, "78bfa1fd439953f74cbc2598ebacbf019dd84af086abeeabd1f3621f8d89b2e9", false),
+                restored);
+    }
+
     @Test
     void aRefusedBackupLeavesNothingBehind() throws IOException {
         byte[] cut = Arrays.copyOf(backup(), backup().length - 1);

@@ -5,5 +5,11 @@ package dev.minos.kv.client;
  *
  * @param node the node that sent it
  * @param sha256 the checksum at its end, in hexadecimal
+ * @param possiblyStale whether it was taken at {@link Level#STALE}, and may lack acknowledged writes
  */
-public record Backup(String node, long bytes, String sha256) {}
+public record Backup(String node, long bytes, String sha256, boolean possiblyStale) {
+    /** An ordinary backup. */
+    public Backup(String node, long bytes, String sha256) {
+        this(node, bytes, sha256, false);
+    }
+}

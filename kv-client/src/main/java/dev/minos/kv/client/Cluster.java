@@ -47,7 +47,7 @@ public final class Cluster {
 
     /** The leader's status if the leader responds, otherwise that of the first node that does. */
     public ClusterStatus status() {
-        ClusterStatus first = atAnyNode("the status", this::statusAt);
+        ClusterStatus first = atAnyNode("the status", "", this::statusAt);
         return first.members().stream()
                 .filter(member ->
                         member.id().equals(first.leader()) && !member.id().equals(first.id()))
@@ -88,6 +88,16 @@ public final class Cluster {
      * @throws IOException when the file cannot be written
      */
     public Backup backup(Path file) throws IOException {
+        return backup(file, Level.CONSISTENT);
+    }
+
+    /**
+     * As {@link #backup(Path)}, except that {@link Level#STALE} needs no quorum. It saves the data of the first endpoint
+     * that has any, which may lack acknowledged writes, and the file is marked accordingly.
+     *
+     * @throws IOException when the file cannot be written
+     */
+    public Backup backup(Path file, Level level) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException("it is not a regular file");
         }
@@ -98,7 +108,7 @@ public final class Cluster {
         try {
             Backup backup;
             try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                backup = backup(Channels.newOutputStream(channel));
+                backup = backup(Channels.newOutputStream(channel), level);
                 channel.force(true);
             }
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
@@ -118,11 +128,28 @@ public final class Cluster {
      * @throws IOException when the output fails
      */
     public Backup backup(OutputStream out) throws IOException {
-        return atAnyNode("a backup", this::openBackup).copyTo(out);
+        return backup(out, Level.CONSISTENT);
     }
 
-    private BackupDownload openBackup(URI origin) throws IOException {
-        HttpResponse<InputStream> response = get(origin, "/backup", HttpResponse.BodyHandlers.ofInputStream());
+    /**
+     * As {@link #backup(OutputStream)}, at a level as in {@link #backup(Path, Level)}.
+     *
+     * @throws IOException when the output fails
+     */
+    public Backup backup(OutputStream out, Level level) throws IOException {
+        if (level == Level.STALE) {
+            Backup copied = atAnyNode("a backup", "", origin -> openBackup(origin, "/backup?level=stale"))
+                    .copyTo(out);
+            return new Backup(copied.node(), copied.bytes(), copied.sha256(), true);
+        }
+        String advice = ". If a majority is lost for good, a survivor gives a backup at the level stale"
+                + " (minos kv backup FILE --level stale)";
+        return atAnyNode("a backup", advice, origin -> openBackup(origin, "/backup"))
+                .copyTo(out);
+    }
+
+    private BackupDownload openBackup(URI origin, String path) throws IOException {
+        HttpResponse<InputStream> response = get(origin, path, HttpResponse.BodyHandlers.ofInputStream());
         Optional<String> node = response.headers().firstValue("Minos-Node");
         if (response.statusCode() == 200 && node.isPresent()) {
             return new BackupDownload(
@@ -136,6 +163,9 @@ public final class Cluster {
                     () -> errorOf(response, body), client.http().executor()));
             if (answer.error().equals("no_such_path")) {
                 throw new IOException("it runs an older build without backups");
+            }
+            if (answer.error().equals("bad_request") && path.contains("?")) {
+                throw new IOException("it runs an older build without stale backups; restart it with this one");
             }
             throw failure(answer);
         }
@@ -167,7 +197,8 @@ public final class Cluster {
         }
         HttpRequest.Builder request = client.settings()
                 .authorize(HttpRequest.newBuilder(origin.resolve(path)).timeout(attempt()));
-        HttpResponse<T> response = await(client.http().sendAsync(expected.restrict(request, cluster).build(), body));
+        HttpResponse<T> response = await(
+                client.http().sendAsync(expected.restrict(request, cluster).build(), body));
         expected.heard(origin, response.headers());
         return response;
     }
@@ -192,7 +223,7 @@ public final class Cluster {
         T at(URI origin) throws IOException;
     }
 
-    private <T> T atAnyNode(String what, Attempt<T> attempt) {
+    private <T> T atAnyNode(String what, String advice, Attempt<T> attempt) {
         long deadline = System.nanoTime() + client.settings().deadline().toNanos();
         client.expected().surveyed(attempt()).join();
         URI origin = client.endpoints().nearest();
@@ -206,7 +237,8 @@ public final class Cluster {
                 if (System.nanoTime() - deadline >= 0) {
                     throw new UnavailableException("no node sent " + what + " in time; last error: "
                             + String.join("; ", errors.values())
-                            + client.expected().conflict(client.expected().current()));
+                            + client.expected().conflict(client.expected().current())
+                            + advice);
                 }
             }
             origin = client.endpoints().behind(origin);

@@ -50,7 +50,15 @@ public final class GroupBackups implements AutoCloseable {
     }
 
     public void writeTo(OutputStream out) throws IOException {
-        BackupWriter backup = new BackupWriter(out, frozen.size(), created);
+        write(new BackupWriter(out, frozen.size(), created));
+    }
+
+    /** The same with the mark that the backup may lack acknowledged writes. */
+    public void writePossiblyStaleTo(OutputStream out) throws IOException {
+        write(BackupWriter.possiblyStale(out, frozen.size(), created));
+    }
+
+    private void write(BackupWriter backup) throws IOException {
         for (Path directory : frozen) {
             StoreDump.write(directory, backup);
         }

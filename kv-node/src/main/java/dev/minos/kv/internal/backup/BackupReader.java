@@ -31,6 +31,7 @@ public final class BackupReader {
     private final MessageDigest digest = BackupWriter.sha256();
     private final Instant created;
     private final int groups;
+    private final boolean isPossiblyStale;
     private long offset;
 
     /** The log position of a group's data; -1 for a group that has applied nothing. */
@@ -56,7 +57,9 @@ public final class BackupReader {
         }
         digest.update(magic);
         offset = magic.length;
-        int format = readInt();
+        int marked = readInt();
+        int format = marked & ~BackupWriter.POSSIBLY_STALE;
+        this.isPossiblyStale = marked != format;
         if (format < OLDEST_FORMAT || format > BuildVersion.FORMAT) {
             throw new InvalidBackupException("has format " + format + ", and this release reads formats "
                     + OLDEST_FORMAT + " to " + BuildVersion.FORMAT + ": it is damaged or from a later release");
@@ -71,6 +74,10 @@ public final class BackupReader {
 
     public int groups() {
         return groups;
+    }
+
+    public boolean isPossiblyStale() {
+        return isPossiblyStale;
     }
 
     public GroupStart beginGroup() throws IOException {

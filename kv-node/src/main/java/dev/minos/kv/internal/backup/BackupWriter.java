@@ -23,20 +23,32 @@ import java.time.Instant;
  *
  * Records are the store's own, so the format number is the store's. The last 32 bytes are the SHA-256 of all before them,
  * in every format: a client can verify a backup without parsing it.
+ *
+ * <p>A possibly stale backup has bit 16 of its format set. Releases that cannot warn about it refuse it as too new.
  */
 public final class BackupWriter {
     static final byte[] MAGIC = "MINOSBAK".getBytes(US_ASCII);
     static final int BUFFER_BYTES = 64 << 10;
+    static final int POSSIBLY_STALE = 1 << 16;
 
     private final OutputStream target;
     private final MessageDigest digest = sha256();
     private final DataOutputStream out;
 
     public BackupWriter(OutputStream target, int groups, Instant created) throws IOException {
+        this(target, groups, created, BuildVersion.FORMAT);
+    }
+
+    /** For data that no quorum has confirmed to be current. */
+    public static BackupWriter possiblyStale(OutputStream target, int groups, Instant created) throws IOException {
+        return new BackupWriter(target, groups, created, BuildVersion.FORMAT | POSSIBLY_STALE);
+    }
+
+    private BackupWriter(OutputStream target, int groups, Instant created, int format) throws IOException {
         this.target = target;
         this.out = new DataOutputStream(new BufferedOutputStream(new DigestOutputStream(target, digest), BUFFER_BYTES));
         out.write(MAGIC);
-        out.writeInt(BuildVersion.FORMAT);
+        out.writeInt(format);
         out.writeLong(created.toEpochMilli());
         out.writeInt(groups);
     }

@@ -4,18 +4,22 @@ import dev.minos.kv.http.internal.access.Reads;
 import dev.minos.kv.http.internal.request.BadRequestException;
 import dev.minos.kv.http.internal.request.ClientTimeouts;
 import dev.minos.kv.http.internal.request.Level;
+import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.GroupBackups;
+import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
 import io.undertow.util.Methods;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xnio.IoUtils;
@@ -23,13 +27,16 @@ import org.xnio.XnioExecutor;
 
 /**
  * Streams a backup from any node. It begins like a consistent read of every group, so it holds each write that was
- * acknowledged before the request. Each backup has its own thread, which blocks at the client's pace.
+ * acknowledged before the request. A stale backup skips that step, and is marked. Each backup has its own thread, which
+ * blocks at the client's pace.
  */
 final class BackupHandler {
     private static final Logger log = LoggerFactory.getLogger(BackupHandler.class);
 
     /** Each keeps files on disk that compaction has replaced. */
     private static final int AT_ONCE = 2;
+
+    private static final HttpString POSSIBLY_STALE = new HttpString("Minos-Possibly-Stale");
 
     private final RaftNode raft;
     private final Replies replies;
@@ -42,27 +49,56 @@ final class BackupHandler {
         this.reads = reads;
     }
 
-    void get(HttpServerExchange exchange) {
-        reads.atAll(Level.CONSISTENT, exchange, () -> {
+    void get(HttpServerExchange exchange, Target target) {
+        Level level = Level.parse(target.text("level")) == Level.STALE ? Level.STALE : Level.CONSISTENT;
+        String lack = level == Level.STALE ? lackOfData() : null;
+        if (lack != null) {
+            replies.mark(exchange, raft.groups());
+            String message = raft.id() + " " + lack + "; is its volume mounted? Otherwise, back up another node";
+            Replies.sendError(exchange, 503, "not_ready", message, true);
+            return;
+        }
+        exchange.putAttachment(Replies.ADVICE, "without a quorum, use /backup?level=stale");
+        reads.atAll(level, exchange, () -> {
+            exchange.removeAttachment(Replies.ADVICE);
             if (!slots.tryAcquire()) {
                 Replies.bad(
                         exchange, new BadRequestException(503, "this node is already sending " + AT_ONCE + " backups"));
                 return;
             }
-            Daemons.start("minos-backup", () -> send(exchange));
+            Daemons.start("minos-backup", () -> send(exchange, level));
         });
     }
 
-    private void send(HttpServerExchange exchange) {
+    /**
+     * Why this node's stores must not pass for the cluster's, or null. A new node becomes a member of a group only after it
+     * has caught up. Without a quorum, nothing shows that the cluster is as empty as this node.
+     */
+    private @Nullable String lackOfData() {
+        if (raft.groups().stream().anyMatch(group -> group.appliedIndex() < 0) || !raft.isMember()) {
+            return "has not received the cluster's data yet, or is not a member";
+        }
+        return raft.groups().stream().anyMatch(BackupHandler::hasKeys) ? null : "holds no keys";
+    }
+
+    private static boolean hasKeys(KvGroup group) {
+        return Boolean.TRUE.equals(
+                group.read(store -> !store.page(new byte[0], null, 1, 0).items().isEmpty()));
+    }
+
+    private void send(HttpServerExchange exchange, Level level) {
         boolean hasBegun = false;
         try (GroupBackups frozen = GroupBackups.freeze(raft)) {
             hasBegun = true;
             replies.mark(exchange, raft.groups());
             exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "application/octet-stream");
             exchange.getResponseHeaders().put(Headers.CONTENT_DISPOSITION, "attachment; filename=\"minos.backup\"");
+            if (level == Level.STALE) {
+                exchange.getResponseHeaders().put(POSSIBLY_STALE, "true");
+            }
             exchange.startBlocking();
             if (!exchange.getRequestMethod().equals(Methods.HEAD)) {
-                frozen.writeTo(new TimedOutput(exchange));
+                write(frozen, level, new TimedOutput(exchange));
             }
             withTimeout(exchange, exchange.getOutputStream()::close);
         } catch (IOException | RuntimeException e) {
@@ -75,6 +111,14 @@ final class BackupHandler {
             }
         } finally {
             slots.release();
+        }
+    }
+
+    private static void write(GroupBackups frozen, Level level, OutputStream out) throws IOException {
+        if (level == Level.STALE) {
+            frozen.writePossiblyStaleTo(out);
+        } else {
+            frozen.writeTo(out);
         }
     }
 

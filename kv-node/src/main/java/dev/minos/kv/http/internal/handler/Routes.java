@@ -90,7 +90,7 @@ public final class Routes {
                         "/read-index",
                         (e, target, body) -> reads.readIndex(e, target),
                         "group"),
-                Route.plain(Access.READ, "GET", "/backup", (e, target, body) -> backups.get(e)),
+                Route.plain(Access.READ, "GET", "/backup", (e, target, body) -> backups.get(e, target), "level"),
                 Route.plain(Access.ANY_TOKEN, "GET", "/metrics", (e, target, body) -> status.metrics(e)),
                 Route.plain(Access.ANY_TOKEN, "GET", "/status", (e, target, body) -> status.status(e)),
                 Route.plain(Access.EVERYBODY, "GET", "/health", (e, target, body) -> health.get(e)),

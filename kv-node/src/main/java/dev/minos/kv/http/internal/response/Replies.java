@@ -13,6 +13,7 @@ import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.WriteFailedException;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.AttachmentKey;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,9 @@ public record Replies(
 
     /** A message may quote the request. At this length an error is always small enough to be sent at once. */
     private static final int MESSAGE_CHARS = 600;
+
+    /** While it is attached to a request, it is appended to the message of an error. */
+    public static final AttachmentKey<String> ADVICE = AttachmentKey.create(String.class);
 
     private static final HttpString NODE = new HttpString("Minos-Node");
     private static final HttpString LEADER = new HttpString("Minos-Leader");
@@ -105,7 +109,8 @@ public record Replies(
         } else if (status == 503 && EventStream.isRequested(exchange)) {
             EventStream.decline(exchange, error);
         } else {
-            sendJson(exchange, status, errorBody(error, message, definite));
+            String advice = exchange.getAttachment(ADVICE);
+            sendJson(exchange, status, errorBody(error, advice == null ? message : message + "; " + advice, definite));
         }
     }
 
