@@ -113,12 +113,16 @@ public final class RestoreCommand extends Subcommand {
                     .put("id", id)
                     .put("created", restored.created().toString())
                     .put("groups", restored.groups())
-                    .put("checksum", restored.sha256()));
+                    .put("checksum", restored.sha256())
+                    .put("possiblyStale", restored.possiblyStale()));
         } else {
             out.println("restored the backup of " + restored.created().truncatedTo(ChronoUnit.SECONDS) + ", checksum "
                     + restored.sha256());
             out.println("start it with: minos node --id " + id + " --data " + data);
         }
         out.flush();
+        if (restored.possiblyStale()) {
+            spec.commandLine().getErr().println("minos: " + BackupCommand.STALE_WARNING);
+        }
     }
 }
