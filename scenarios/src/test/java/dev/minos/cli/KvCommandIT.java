@@ -15,6 +15,7 @@ import dev.minos.kv.client.Write;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.Rig;
 import dev.minos.testing.Await;
+import dev.minos.testing.RefusingPort;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -149,6 +150,47 @@ final class KvCommandIT {
 
         assertMatches("(?s)0 restored the backup of .*", withoutNode("restore", file, "--id=n1", "--data", data));
         assertMatches("(?s)64 minos: .* is not empty.*", withoutNode("restore", file, "--id=n1", "--data", data));
+    }
+
+    @Test
+    void aStaleBackupWarnsWhenItIsTakenAndWhenItIsRestored() {
+        String file = directory.resolve("stale.backup").toString();
+        String warning = "minos: This backup is possibly stale: .*may lack acknowledged writes.*\n";
+        client.put("k", "v");
+
+        assertMatches("0 saved .*\n" + warning, kv("backup", file, "--level=stale"));
+        assertMatches(
+                "0 \\{.*\"possiblyStale\":true}\n" + warning,
+                withoutNode("restore", file, "--id=n1", "--json", "--data", directory.resolve("rescued")));
+        assertMatches("0 \\{.*\"possiblyStale\":false}\n", kv("backup", file, "--json"));
+        assertMatches("64 minos: --level: unknown level 'old'.*\n", kv("backup", file, "--level=old"));
+    }
+
+    @Test
+    void aBackupThatNoNodeSendsPointsToTheStaleOne() throws IOException {
+        try (RefusingPort nobody = new RefusingPort()) {
+            assertMatches(
+                    "3 minos: No node sent a backup in time.*--level stale.*\n",
+                    withoutNode(
+                            "backup",
+                            directory.resolve("none"),
+                            "--timeout=1ms",
+                            "--endpoint=127.0.0.1:" + nobody.address().getPort()));
+        }
+    }
+
+    @Test
+    void importingAListingMakesNoKeyPermanent() throws IOException {
+        client.write(Write.put("l/ttl", "v").expiringAfter(Duration.ofHours(1)));
+        client.write(Write.put("l/leased", "v").withLease(client.grantLease(Duration.ofHours(1), null)));
+        String file = file(
+                "listing.jsonl", kv("list", "l/", "--json", "--level=stale").substring(2));
+        client.deletePrefix("l/");
+
+        assertMatches("0 imported 1, skipped 1 leased\nminos: .*minos kv backup.*\n", kv("import", file));
+
+        assertEquals(Optional.empty(), client.get("l/leased"));
+        assertTrue(client.get("l/ttl").orElseThrow().expires() != null);
     }
 
     @Test

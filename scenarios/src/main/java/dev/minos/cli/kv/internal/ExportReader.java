@@ -29,8 +29,6 @@ final class ExportReader implements Closeable {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final List<String> FIELDS = List.of("key", "keyBase64", "value", "valueBase64", "expires", "flags");
-    /** They describe the cluster that the key came from. */
-    private static final List<String> IGNORED = List.of("version", "lease");
 
     /** The longest time to live that a node accepts. */
     private static final Duration LONGEST_TTL = Duration.ofDays(3650);
@@ -44,7 +42,7 @@ final class ExportReader implements Closeable {
     private final JsonParser json;
     private int line = 1;
 
-    record Item(int line, Bytes key, Bytes value, @Nullable Instant expires, long flags) {}
+    record Item(int line, Bytes key, Bytes value, @Nullable Instant expires, long flags, boolean isLeased) {}
 
     /** @param name of the file, for messages */
     ExportReader(Path file, String name) throws IOException {
@@ -100,7 +98,8 @@ final class ExportReader implements Closeable {
             Bytes value = bytes(fields, "value");
             requireAtMost(LONGEST_KEY_BYTES, key, "key");
             requireAtMost(LONGEST_VALUE_BYTES, value, "value");
-            return new Item(line, key, value, expires(fields.get("expires")), flags(fields.getOrDefault("flags", "0")));
+            long flags = flags(fields.getOrDefault("flags", "0"));
+            return new Item(line, key, value, expires(fields.get("expires")), flags, fields.containsKey("lease"));
         } catch (IOException e) {
             line = begun ? line : json.currentLocation().getLineNr();
             throw wrong("not a complete JSON object in UTF-8 with each field once");
@@ -118,7 +117,11 @@ final class ExportReader implements Closeable {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             JsonToken value = json.nextToken();
-            if (IGNORED.contains(field)) {
+            if (field.equals("version") || field.equals("lease")) {
+                // They describe the cluster that the key came from.
+                if (value != JsonToken.VALUE_NULL && !json.getText().equals("0")) {
+                    fields.put(field, json.getText());
+                }
                 json.skipChildren();
             } else if (!FIELDS.contains(field)) {
                 throw wrong("unknown field \"" + field + "\"; the fields are " + String.join(", ", FIELDS));

@@ -45,7 +45,7 @@ final class ImportCheck {
 
     /** @throws Refused if this key, or the largest key or value so far, cannot be written */
     void check(ExportReader.Item item) {
-        if (item.expires() != null && item.expires().isBefore(Instant.now())) {
+        if (item.isLeased() || (item.expires() != null && item.expires().isBefore(Instant.now()))) {
             return;
         }
         if (longestKey == null || item.key().size() > longestKey.key().size()) {

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import the keys of a file from 'minos kv export'. Keys keep their expiry time" + " and get new versions.",
+            "Import the keys of a file from 'minos kv export'. Keys keep their expiry time and get new versions."
+                    + " Keys that were attached to a lease are skipped.",
             "The whole file is validated before the first write, also against the nodes' size limits and the token's"
                     + " prefixes. The import is not atomic; after a failure or a full quota, run the command again."
         })
@@ -43,6 +44,7 @@ public final class ImportCommand extends KvSubcommand {
     private long imported;
     private long kept;
     private long expired;
+    private long leased;
 
     private record Pending(int line, Bytes key, CompletableFuture<WriteResult> result) {}
 
@@ -120,6 +122,10 @@ public final class ImportCommand extends KvSubcommand {
     }
 
     private void begin(KvClient client, ExportReader.Item item) {
+        if (item.isLeased()) {
+            leased++;
+            return;
+        }
         Write write = Write.put(item.key(), item.value());
         if (item.flags() != 0) {
             write = write.withFlags(item.flags());
@@ -161,8 +167,14 @@ public final class ImportCommand extends KvSubcommand {
                                 ? object().put("imported", imported)
                                         .put("kept", kept)
                                         .put("expired", expired)
+                                        .put("leased", leased)
                                 : "imported " + imported + (kept == 0 ? "" : ", kept " + kept + " existing")
-                                        + (expired == 0 ? "" : ", skipped " + expired + " expired"));
+                                        + (expired == 0 ? "" : ", skipped " + expired + " expired")
+                                        + (leased == 0 ? "" : ", skipped " + leased + " leased"));
+        if (leased > 0) {
+            note(
+                    "Keys with a lease were skipped, because they would never expire here; 'minos kv backup' keeps leases.");
+        }
         return ExitCode.AS_EXPECTED;
     }
 

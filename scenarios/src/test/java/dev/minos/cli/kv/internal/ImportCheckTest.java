@@ -38,7 +38,7 @@ final class ImportCheckTest {
     }
 
     private static ExportReader.Item item(int line, String key) {
-        return new ExportReader.Item(line, Bytes.of(key), Bytes.of("v"), null, 0);
+        return new ExportReader.Item(line, Bytes.of(key), Bytes.of("v"), null, 0, false);
     }
 
     @Test
