@@ -13,6 +13,7 @@ import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
 import dev.minos.kv.raft.WriteFailedException;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.AttachmentKey;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +39,14 @@ public record Replies(
     /** A message may quote the request. At this length an error is always small enough to be sent at once. */
     private static final int MESSAGE_CHARS = 600;
 
+    /** While it is attached to a request, it is appended to the message of an error. */
+    public static final AttachmentKey<String> ADVICE = AttachmentKey.create(String.class);
+
     private static final HttpString NODE = new HttpString("Minos-Node");
     private static final HttpString LEADER = new HttpString("Minos-Leader");
     private static final HttpString TERM = new HttpString("Minos-Term");
     private static final HttpString INDEX = new HttpString("Minos-Index");
     private static final HttpString GROUP = new HttpString("Minos-Group");
-    private static final HttpString CLUSTER = new HttpString("Minos-Cluster");
 
     static final HttpString ERROR = new HttpString("Minos-Error");
     static final HttpString DEFINITE = new HttpString("Minos-Definite");
@@ -88,9 +90,9 @@ public record Replies(
         }
     }
 
-    /** Names the cluster in which the log positions of this response are valid. */
+    /** Names the cluster in which the log positions or the redirect of this response are valid. */
     public void markCluster(HttpServerExchange exchange) {
-        exchange.getResponseHeaders().put(CLUSTER, Objects.toString(raft.clusterId(), "unknown"));
+        new ClusterHeader(raft).mark(exchange);
     }
 
     /** An error that says nothing of the group. */
@@ -107,7 +109,8 @@ public record Replies(
         } else if (status == 503 && EventStream.isRequested(exchange)) {
             EventStream.decline(exchange, error);
         } else {
-            sendJson(exchange, status, errorBody(error, message, definite));
+            String advice = exchange.getAttachment(ADVICE);
+            sendJson(exchange, status, errorBody(error, advice == null ? message : message + "; " + advice, definite));
         }
     }
 
@@ -178,6 +181,7 @@ public record Replies(
         String query = exchange.getQueryString().isEmpty() ? "" : "?" + exchange.getQueryString();
         String path = Target.of(exchange).path();
         exchange.getResponseHeaders().put(Headers.LOCATION, peers.location(address, path + query));
+        markCluster(exchange);
         sendError(exchange, 307, "not_leader", "the leader is " + leader + " at " + address, true);
     }
 
