@@ -35,6 +35,7 @@ final class StaleBackupIT {
         try (TestCluster source =
                         TestCluster.embedded(Files.createDirectory(directory.resolve("source")), 2, "--groups", "2");
                 KvClient kv = client(source)) {
+            assertEquals(200, source.read("n1", "/key").statusCode());
             HttpResponse<String> empty = source.get("n1", "/backup?level=stale");
             assertTrue(empty.statusCode() == 503 && empty.body().contains("holds no keys"), empty.body());
 

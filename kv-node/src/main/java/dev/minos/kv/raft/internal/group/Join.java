@@ -143,7 +143,10 @@ public final class Join {
                 return NodeProbe.ask(address, context.tls());
             } catch (IOException e) {
                 if (cancelled || System.nanoTime() - beganNanos > CONTACT_TIMEOUT.toNanos()) {
-                    throw failed("no node responds at " + Peer.hostAndPort(address) + ": " + e.getMessage());
+                    String origin = address.equals(peer.raft())
+                            ? ""
+                            : ", which the leader's --peers name for this id (use that address, or a new id)";
+                    throw failed("no node responds at " + Peer.hostAndPort(address) + origin + ": " + e.getMessage());
                 }
                 Thread.sleep(POLL_MILLIS);
             }
