@@ -278,8 +278,10 @@ public final class Membership {
 
     /** Transfers the leadership, trying the fastest follower first. */
     CompletableFuture<Void> handOver() {
-        // Where it has been removed it still calls itself leader.
-        if (!division.getInfo().isAlive() || !division.getInfo().isLeader()) {
+        // A removed member still calls itself the leader, and a transfer could block for good while Ratis closes it.
+        if (!division.getInfo().isAlive()
+                || !division.getInfo().isLeader()
+                || !members().has(division.getId().toString())) {
             return CompletableFuture.completedFuture(null);
         }
         List<RaftPeerId> near = check.successors().stream()

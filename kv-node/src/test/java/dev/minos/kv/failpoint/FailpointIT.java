@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,29 @@ class FailpointIT {
             aFollowerWithoutAppendsStaysBehindAndDiesOfTheSnapshotThatItIsSentThen(cluster, leader, follower);
             withoutVotesNobodyLeads(cluster);
             aNodeWhoseDiskFailsEnds(cluster, cluster.follower());
+        }
+    }
+
+    /** No later write may follow, as when the entry is a new leader's first. */
+    @Test
+    @TakesLong
+    void anEntryIsCommittedAlthoughItsAcknowledgementWasLost() throws Exception {
+        try (TestCluster cluster = TestCluster.prepare(directory, 2, "--election-timeout", "3s..6s")) {
+            cluster.ids().forEach(id -> cluster.node(id).runWithFailpoints());
+            cluster.start().put("k", "1");
+            String leader = cluster.leader();
+            String follower = cluster.follower();
+            cluster.awaitStale(follower, "k", "1");
+            cluster.rules(follower, "PUT", "/slow", "{\"point\":\"log-sync\",\"action\":\"delay\",\"millis\":1500}");
+            FutureTask<?> write = new FutureTask<>(() -> cluster.send(leader, "PUT", "/key/k", "2"));
+            new Thread(write).start();
+            cluster.await("the entry to arrive", () -> hitsOf(cluster, follower, "slow") > 0);
+            long applied = cluster.applied(leader);
+            cluster.stop(follower);
+            cluster.launch(follower);
+            cluster.awaitStale(leader, "k", "2");
+            assertEquals(applied + 1, cluster.applied(leader));
+            write.get();
         }
     }
 

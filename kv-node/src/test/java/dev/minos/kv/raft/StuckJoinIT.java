@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,34 @@ final class StuckJoinIT {
 
             cluster.join("n2", "n1", "--listeners", "n2");
             assertEquals("{\"k\":\"1\"}", cluster.read("n2", "/key/k").body());
+        }
+    }
+
+    /** Until it restarts, a listener that has joined has the role of a follower, and Ratis closes it if it campaigns. */
+    @Test
+    @TakesLong
+    void aListenerThatHasJoinedSurvivesTheLossOfALaterLeader() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 2)) {
+            String first = cluster.leader();
+            String second = cluster.follower();
+            cluster.join("n3", first, "--listeners", "n3");
+            cluster.awaitJoined("n3");
+            cluster.makeLeader(second);
+            cluster.put("k", "1");
+            cluster.awaitStale("n3", "k", "1");
+
+            cluster.stop(List.of(first, second));
+            cluster.await(
+                    "the listener to miss its leader",
+                    () -> cluster.get("n3", "/health").statusCode() == 503);
+            cluster.launchAlone(first);
+            cluster.launchAlone(second);
+            cluster.put("k", "2");
+            cluster.await(
+                    "the listener to get it",
+                    () -> !cluster.alive("n3")
+                            || cluster.get("n3", "/key/k?level=stale").body().contains("2"));
+            assertTrue(cluster.alive("n3"), cluster.output("n3"));
         }
     }
 

@@ -50,7 +50,7 @@ public final class NodeAppender extends GrpcLogAppender {
     private final AtomicLong refusedAtMatch = new AtomicLong(-1);
     private List<Author> authors = List.of();
     private long authorsIndex;
-    private volatile boolean isNewListener;
+    private volatile boolean isListener;
     private volatile boolean sendsSnapshot;
     private boolean hadNothingToSend;
     private long commitInfoDueNanos = System.nanoTime();
@@ -63,6 +63,7 @@ public final class NodeAppender extends GrpcLogAppender {
             Timeline calls,
             PauseTolerance pauses) {
         super(division, leader, follower);
+        this.isListener = division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.LISTENER) != null;
         this.calls = calls;
         this.pauses = pauses;
         this.group = observers.of(division.getMemberId().getGroupId());
@@ -119,7 +120,7 @@ public final class NodeAppender extends GrpcLogAppender {
      * and stop replicating to it when such a join fails. The method that ends this is not public.
      */
     public void endStagingOfListener() {
-        isNewListener = true;
+        isListener = true;
         try {
             Method catchUp = getFollower().getClass().getDeclaredMethod("catchUp");
             catchUp.setAccessible(true);
@@ -195,9 +196,11 @@ public final class NodeAppender extends GrpcLogAppender {
         calls.add(callId, System.nanoTime());
         if (request.getEntriesCount() > 0) {
             pacing.sent();
+        } else if (request.hasPreviousLog()) {
+            resendIfUnacknowledged(request.getPreviousLog().getIndex());
         }
         AppendEntriesRequestProto.Builder changed = request.toBuilder().setLeaderCommit(safeCommit(request));
-        if (isNewListener) {
+        if (isListener) {
             // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
             changed.setInitializing(true);
         }
@@ -214,6 +217,20 @@ public final class NodeAppender extends GrpcLogAppender {
                         getFollower().getPeer()))
                 .setUnknownFields(new LeaderHistory(group.applied().get(), authors(request)).encode())
                 .build();
+    }
+
+    /**
+     * When a stream breaks, Ratis forgets the requests that await a reply, and heartbeats acknowledge nothing. The log's last entry
+     * would then be committed only with the next, and a new leader takes none before its first is committed.
+     *
+     * @param sent the last entry that was sent, while no request awaits a reply
+     */
+    private void resendIfUnacknowledged(long sent) {
+        if (sent > getFollower().getMatchIndex()
+                && sent > getRaftLog().getLastCommittedIndex()
+                && sent == getRaftLog().getNextIndex() - 1) {
+            getFollower().computeNextIndex(next -> Math.min(next, sent));
+        }
     }
 
     /** The log is read only while the follower is at an entry of an earlier term, and then once for each such entry. */
