@@ -59,7 +59,7 @@ final class DiskMistakesIT {
             cluster.launch("n1");
             assertEquals(
                     "{\"k\":\"acknowledged\"}", cluster.read("n2", "/key/k").body());
-            assertQuarantined(cluster, "n3", "another disk has replaced this one as n3");
+            assertQuarantined(cluster, "n3", "knows another disk as n3");
         }
     }
 
@@ -187,6 +187,58 @@ final class DiskMistakesIT {
 
             cluster.join("n2", "n1");
             assertQuarantined(cluster, "n1", "is the volume mounted?");
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aFounderThatReturnsFromBeforeTheFirstJoinStops() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.put("before", "1");
+            saveImage(cluster, "n1");
+            cluster.join("n2", "n1");
+            cluster.awaitJoined("n2");
+            cluster.join("n3", "n1");
+            cluster.awaitJoined("n3");
+            cluster.put("after", "1");
+            cluster.stop(cluster.ids());
+            putBack(cluster, "n1", image("n1"));
+            cluster.launchAlone("n1");
+            cluster.read("n1", "/key/before");
+
+            cluster.join("n2", "n1");
+            cluster.join("n3", "n1");
+            assertQuarantined(cluster, "n1", "contradicts");
+            assertEquals("{\"after\":\"1\"}", cluster.read("n2", "/key/after").body());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void copiesOfFormerMembersDoNotStopAClusterThatHasShrunkToOne() throws Exception {
+        try (TestCluster cluster =
+                TestCluster.prepare(directory, 3).withProcesses("n1").start()) {
+            cluster.put("before", "1");
+            List<String> former = List.of("n2", "n3");
+            cluster.makeLeader("n1");
+            for (String id : former) {
+                cluster.awaitStale(id, "before", "1");
+                saveImage(cluster, id);
+            }
+            for (String id : former) {
+                cluster.change("/remove", "{\"id\":\"" + id + "\"}");
+                cluster.stop(id);
+            }
+            for (String id : former) {
+                putBack(cluster, id, image(id));
+                cluster.launch(id);
+            }
+            cluster.await("the call", NOTICED, () -> cluster.log("n1").contains("contradicts"));
+            // Their first heartbeats contradict nothing yet, and may cause an election.
+            cluster.await(
+                    "n1 to lead",
+                    () -> cluster.send("n1", "PUT", "/key/after", "1").statusCode() == 200);
+            assertFalse(Files.exists(cluster.data("n1").resolve("quarantine")));
         }
     }
 

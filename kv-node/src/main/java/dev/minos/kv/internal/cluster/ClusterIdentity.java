@@ -158,11 +158,16 @@ public final class ClusterIdentity {
         return disks == null ? null : disks.all().get(member);
     }
 
-    /** Takes over the disk that the Raft configuration records, which may have replaced another while this node was down. */
+    /**
+     * Notes a member of the Raft configuration. Its disk may have replaced another while this node was down.
+     */
     public void learnDisk(RaftPeer member) {
         String id = member.getId().toString();
         String disk = Disks.of(member);
         try {
+            if (!id.equals(self) && !record.hasHadOthers()) {
+                record.recordOthers();
+            }
             if (disks != null && disk != null && !id.equals(self) && !disk.equals(diskOf(id))) {
                 disks.forget(id);
                 disks.record(id, disk);

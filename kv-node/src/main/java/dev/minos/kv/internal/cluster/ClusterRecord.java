@@ -40,6 +40,13 @@ public interface ClusterRecord {
 
     default void recordGroups() throws IOException {}
 
+    /** Whether this disk has ever been one of several members. */
+    default boolean hasHadOthers() {
+        return false;
+    }
+
+    default void recordOthers() throws IOException {}
+
     /** Whether a build that did not record its groups has started all of them. */
     default boolean wasUpWithOlderBuild() {
         return false;

@@ -116,6 +116,16 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     @Override
+    public boolean hasHadOthers() {
+        return Boolean.parseBoolean(mark.getProperty(NodeProperties.OTHERS));
+    }
+
+    @Override
+    public void recordOthers() throws IOException {
+        update(NodeProperties.OTHERS, "true");
+    }
+
+    @Override
     public boolean wasUpWithOlderBuild() {
         return Files.exists(root.resolve(UP));
     }

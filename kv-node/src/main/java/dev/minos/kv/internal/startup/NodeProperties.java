@@ -16,6 +16,7 @@ final class NodeProperties {
 
     static final String FILE = "node.properties";
     static final String CREATED = "created";
+    static final String OTHERS = "hadOthers";
     static final String GROUPS = "groups";
     static final String INCARNATION = "incarnation";
     static final String ADMITTED = "admitted";

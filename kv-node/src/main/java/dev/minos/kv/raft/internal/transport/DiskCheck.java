@@ -56,7 +56,7 @@ public final class DiskCheck implements ServerInterceptor {
         RaftRpcRequestProto header = Envelopes.header(message);
         RaftServer.Division division =
                 header == null ? null : observers.find(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
-        if (header == null || division == null) {
+        if (header == null || division == null || !division.getInfo().isAlive()) {
             return null;
         }
         RaftPeerId id = division.getId();
@@ -69,9 +69,8 @@ public final class DiskCheck implements ServerInterceptor {
             // A candidate, a deposed leader or one that calls a disk without data may know only this disk's
             // predecessor.
             if (leaderTerm(message) >= term && committed.index() >= 0 && isBelieved(header, division)) {
-                ending.wrong(
-                        "another disk has replaced this one as " + id + ": is the right volume mounted? If the newer"
-                                + " disk is lost, remove " + id + ", and let it --join with an empty directory");
+                ending.wrong("the leader " + sender + " knows another disk as " + id
+                        + ": is the right volume mounted, here and on the other members? " + wayOut(id));
             }
             return refusal("the request of " + sender + " is meant for another disk of " + id);
         }
@@ -80,13 +79,23 @@ public final class DiskCheck implements ServerInterceptor {
             return null;
         }
         String reason = "the leader " + sender + " contradicts " + contradicted;
-        if (isBelieved(header, division)) {
-            ending.wrong(
-                    reason + ": has a majority returned from older copies of its disks? Only this disk may have some"
-                            + " acknowledged writes, so keep a copy of it; then remove " + id
-                            + ", and let it --join with an empty directory");
+        if (isBelieved(header, division) || (meant != null && hasAlwaysBeenAlone(division))) {
+            ending.wrong(reason + ": has this disk, or a majority of the others, returned from an older copy? "
+                    + wayOut(id));
         }
         return refusal(reason);
+    }
+
+    /** This node cannot tell which side is outdated. */
+    private static String wayOut(RaftPeerId id) {
+        return "Only this disk may have some acknowledged writes, so keep a copy of it; then remove " + id
+                + ", and let it --join with an empty directory";
+    }
+
+    /** A caller of the same cluster that knows such a disk can only come from a later time, which the disk has forgotten. */
+    private boolean hasAlwaysBeenAlone(RaftServer.Division division) {
+        return !observers.identity().record().hasHadOthers()
+                && division.getRaftConf().getAllPeers().size() == 1;
     }
 
     private static long leaderTerm(Object message) {
