@@ -12,6 +12,7 @@ import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -268,7 +269,15 @@ final class DiskMistakesIT {
 
     /** The cluster is idle, so a copy of a running node's files is as good as an image. */
     private void saveImage(TestCluster cluster, String id) throws IOException {
-        DataFiles.copy(cluster.data(id), image(id));
+        cluster.await("a copy during which no file was replaced", () -> {
+            try {
+                DataFiles.copy(cluster.data(id), image(id));
+                return true;
+            } catch (NoSuchFileException replaced) {
+                DataFiles.delete(image(id));
+                return false;
+            }
+        });
     }
 
     private static void putBack(TestCluster cluster, String id, Path saved) throws IOException {
