@@ -69,6 +69,7 @@ suites:
       - membership
       - spare
       - membership-snapshot-churn
+      - replaced-disk
       - listener
       - snapshot-install-crash
       - blocked-appends
