@@ -3,18 +3,18 @@ package dev.minos.testing;
 import java.util.function.LongSupplier;
 
 /**
- * The two switches of the jqwik properties. Immutable.
+ * The two switches of the jqwik properties, and of long tests that draw their own samples. Immutable.
  *
  * @param seed {@code fresh}, or the seed of every property
  * @param trials the number of trials of every property ({@code 500}), or a multiple of its own number ({@code 10x})
  */
-record PropertySettings(String seed, String trials) {
-    static final String SEED = "minos.properties.seed";
-    static final String TRIALS = "minos.properties.trials";
+public record PropertySettings(String seed, String trials) {
+    public static final String SEED = "minos.properties.seed";
+    public static final String TRIALS = "minos.properties.trials";
 
     private static final String FRESH = "fresh";
 
-    PropertySettings {
+    public PropertySettings {
         // jqwik takes the seed 0 to mean a random one.
         if (!seed.equals(FRESH) && !isSeed(seed)) {
             throw new IllegalArgumentException(
@@ -26,7 +26,7 @@ record PropertySettings(String seed, String trials) {
         }
     }
 
-    static PropertySettings fromSystemProperties() {
+    public static PropertySettings fromSystemProperties() {
         return new PropertySettings(System.getProperty(SEED, "1"), System.getProperty(TRIALS, "1x"));
     }
 
@@ -39,12 +39,12 @@ record PropertySettings(String seed, String trials) {
     }
 
     /** The seed of one property; {@code random} is used only for fresh seeds. */
-    String seed(LongSupplier random) {
+    public String seed(LongSupplier random) {
         return seed.equals(FRESH) ? Long.toString(random.getAsLong() | 1) : seed;
     }
 
     /** The number of trials of a property that declares {@code declared}. */
-    int trials(int declared) {
+    public int trials(int declared) {
         if (!trials.endsWith("x")) {
             return Integer.parseInt(trials);
         }
