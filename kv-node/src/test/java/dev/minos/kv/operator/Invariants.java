@@ -124,13 +124,15 @@ final class Invariants {
         serving.forEach(machine -> fresh.addAll(writeToEveryGroup(machine)));
         Map<Machine, Set<String>> reads = read(serving);
         reads.forEach((machine, seen) -> checkRead(machine, seen, fresh));
-        // One side of a majority that has forgotten may give way between two reads, so a difference must persist.
-        if (Set.copyOf(reads.values()).size() > 1 && reads.equals(read(serving))) {
-            String told = "healthy nodes disagree:" + lacking(reads);
-            assertTrue(model.allows(Undetectable.FORMER_MEMBERS_HAVE_A_MAJORITY), told);
-            journal.note(told);
+        if (disagree(reads) && !model.allows(Undetectable.FORMER_MEMBERS_HAVE_A_MAJORITY)) {
+            // Only after a majority has forgotten. One side must stop, which it does when the other's leader calls it.
+            await("healthy nodes to agree:" + lacking(reads), () -> !disagree(read(serving)));
         }
         judgeExits();
+    }
+
+    private static boolean disagree(Map<Machine, Set<String>> reads) {
+        return Set.copyOf(reads.values()).size() > 1;
     }
 
     /** Whether it is healthy, and of this cluster. */

@@ -37,6 +37,7 @@ final class Model {
     private int remembered = Integer.MAX_VALUE;
     private int writesWhenForgotten = Integer.MAX_VALUE;
     private int writesAtLastChange;
+    private int writesAtFirstJoin = Integer.MAX_VALUE;
 
     /** @param restored the writes that the cluster begins with */
     Model(Journal journal, List<String> restored) {
@@ -117,6 +118,9 @@ final class Model {
 
     void admit(String id) {
         members.put(id, disk(id).serial());
+        if (members.size() > 1) {
+            writesAtFirstJoin = Math.min(writesAtFirstJoin, writes.size());
+        }
         changedMembers();
     }
 
@@ -145,7 +149,7 @@ final class Model {
                 remembered = Math.min(remembered, candidate.writes());
                 writesWhenForgotten = Math.min(writesWhenForgotten, writes.size());
                 allow(Undetectable.MAJORITY_HAS_FORGOTTEN);
-                if (!candidate.members().equals(members)) {
+                if (!candidate.members().equals(members) && candidate.writes() > writesAtFirstJoin) {
                     allow(Undetectable.FORMER_MEMBERS_HAVE_A_MAJORITY);
                 }
             }

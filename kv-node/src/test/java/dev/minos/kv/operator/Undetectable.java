@@ -4,13 +4,14 @@ package dev.minos.kv.operator;
 enum Undetectable {
     /**
      * After a directory was put back, a majority of the members lacks a write. That write and all later ones may be lost,
-     * and the nodes on either side may stop. Healthy nodes must still agree.
+     * and the nodes on either side may stop. Healthy nodes must still agree once a leader has called them.
      */
     MAJORITY_HAS_FORGOTTEN,
 
     /**
      * The same, but the directories are older than a change of members, and are a majority of the members that they know.
-     * They need no present member for a quorum, so healthy nodes may also disagree.
+     * They need no present member for a quorum, so healthy nodes may also disagree. A founder's copy from before
+     * the first join is no such case, and must stop.
      */
     FORMER_MEMBERS_HAVE_A_MAJORITY,
 
