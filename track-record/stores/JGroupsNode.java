@@ -18,14 +18,35 @@ final class JGroupsNode extends KeyValue {
         System.setProperty("members", args[3].replaceAll("@[^,]*", ""));
         System.setProperty("hosts", args[3].replaceAll("[^,]*@", ""));
         try {
-            JChannel channel = new JChannel("stack.xml").name(args[0]);
-            JGroupsNode node = new JGroupsNode(channel);
-            channel.connect("minos");
-            node.serve(args[1], args[2]);
+            join(args[0]).serve(args[1], args[2]);
         } catch (Exception e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
         }
+    }
+
+    /** The others reject a restarted node as a duplicate until they have removed its old process from their view. */
+    private static JGroupsNode join(String name) throws Exception {
+        while (true) {
+            JChannel channel = new JChannel("stack.xml").name(name);
+            JGroupsNode node = new JGroupsNode(channel);
+            try {
+                channel.connect("minos");
+                return node;
+            } catch (Exception e) {
+                if (!isDuplicate(e)) {
+                    throw e;
+                }
+                System.err.println("The join was rejected as a duplicate, and is repeated.");
+                // A failed join closes the Raft log, and only a new channel opens it again.
+                channel.close();
+                Thread.sleep(500);
+            }
+        }
+    }
+
+    private static boolean isDuplicate(Throwable e) {
+        return e != null && (String.valueOf(e.getMessage()).contains("duplicate members") || isDuplicate(e.getCause()));
     }
 
     @Override
