@@ -5,13 +5,26 @@ import org.jgroups.raft.blocks.ReplicatedStateMachine;
 
 /** One node of the replicated map of jgroups-raft. Arguments: name, host, HTTP port, and NAME@HOST[PORT],... */
 final class JGroupsNode extends KeyValue {
-    private final ReplicatedStateMachine<String, String> map;
+    private final Replica map;
     private final RAFT raft;
 
     private JGroupsNode(JChannel channel) {
-        map = new ReplicatedStateMachine<>(channel);
+        map = new Replica(channel);
         map.timeout(5000).allowDirtyReads(Boolean.getBoolean("dirtyReads"));
         raft = channel.getProtocolStack().findProtocol(RAFT.class);
+    }
+
+    /** The library switches to local reads only for all of a node's requests at once. */
+    private static final class Replica extends ReplicatedStateMachine<String, String> {
+        Replica(JChannel channel) {
+            super(channel);
+        }
+
+        String getLocally(String key) {
+            synchronized (this.map) {
+                return this.map.get(key);
+            }
+        }
     }
 
     public static void main(String[] args) {
@@ -51,7 +64,7 @@ final class JGroupsNode extends KeyValue {
 
     @Override
     String read(String key, String mode) throws Exception {
-        return map.get(key);
+        return "stale".equals(mode) ? map.getLocally(key) : map.get(key);
     }
 
     @Override
