@@ -15,6 +15,8 @@ Result = dict[str, Any]
 
 # A published bug counts only if it is found within this time.
 LIMIT_SECONDS = 600
+# The tag of a result of Jepsen's nemesis, which ran in place of a search.
+NEMESIS = "nemesis"
 
 
 def upgraded(line: Result) -> Result:
@@ -113,19 +115,26 @@ def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozen
 
 def table(rows: list[Row], results: list[Result]) -> str:
     lines = ["| system | version | bug | time to find | command | result of the control |", "|---" * 6 + "|"]
+    baseline = [result for result in results if NEMESIS in result["tags"]]
+    results = [result for result in results if NEMESIS not in result["tags"]]
+
+    def beside(store: Store) -> str:
+        nemesis = outcome(store, baseline)
+        return "" if nemesis == NOT_SEARCHED else f". Jepsen's nemesis: {nemesis.text}"
+
     score = searched = 0
     for row in rows:
         subject, control_text = outcome(row.subject, results), "none"
         searched += row.published and subject != NOT_SEARCHED
         if row.control:
             control = outcome(row.control, results, subject.keys)
-            control_text = f"{row.control.label()}: {control.text}"
+            control_text = f"{row.control.label()}: {control.text}{beside(row.control)}"
             soonest = min(subject.found_after, default=LIMIT_SECONDS + 1)
             score += (row.published and not control.found_after
                       and max(soonest, 1) <= min(LIMIT_SECONDS, control.longest_test_seconds))
         keys = row.subject.keys
         cells = [keys["system"], row.subject.label(), keys.get("bug", "any"),
-                 subject.text + (" (set aside)" if keys.get("set-aside") else ""),
+                 subject.text + (" (set aside)" if keys.get("set-aside") else "") + beside(row.subject),
                  f"`track-record/run.py search {row.name}`", control_text]
         lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
     remaining = sum(row.published for row in rows) - searched

@@ -3,11 +3,14 @@
 
 import argparse
 import os
+import random
+import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
+import nemesis
 import results
 from stores import ROOT, Problem, Row, Store, install, read_rows
 
@@ -18,22 +21,39 @@ import trials  # noqa: E402
 def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     directory, environment = install(store, arguments.work)
     out = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=directory))
-    options = ["--time", arguments.time, *store.options()]
-    options += ["--seed", str(arguments.seed)] if arguments.seed is not None else []
     print(f"{store.row}, {store.side} ({store.label()}): {out}", flush=True)
-    trial = trials.Trial([str(ROOT / "minos")], "system.yaml", arguments.work, out, environment, directory)
+    minos = [str(arguments.checkout / "minos")]
+    trial = trials.Trial(minos, "system.yaml", arguments.work, out, environment, directory)
 
-    def is_found() -> bool:
-        findings = [trial.finding(entry, out) for entry in results.latest(trials.journal(out, "finding"))]
+    def is_found(findings: list[results.Result]) -> bool:
         trial.found, trial.unrelated = results.judge(store, findings, arguments.work)
         return bool(trial.found)
 
-    trial.search(options, out, is_done=is_found)
-    if not is_found() and trial.exit not in (0, 1, 2, 3):
+    def is_in_journal() -> bool:
+        return is_found([trial.finding(entry, out) for entry in results.latest(trials.journal(out, "finding"))])
+
+    options = ["--time", arguments.time]
+    if arguments.nemesis:
+        seed = random.randrange(10**9) if arguments.seed is None else arguments.seed
+        shared = [option for option in store.options() if option == "--no-preflight"]
+        nemesis.run(trial, nemesis.queries(arguments.checkout), seed, nemesis.seconds(arguments.time), shared, is_found)
+    else:
+        options += store.options() + (["--seed", str(arguments.seed)] if arguments.seed is not None else [])
+        trial.search(options, out, is_done=is_in_journal)
+        is_in_journal()
+        seed = next((start["seed"] for start in trials.journal(out, "start")), None)
+    if not trial.found and trial.exit not in (0, 1, 2, 3):
         raise Problem(f"Minos ended with exit code {trial.exit}, so nothing is recorded. See {out / 'output'}")
-    seed = next((start["seed"] for start in trials.journal(out, "start")), None)
-    return trial.record(part=store.side.upper(), subject=store.row, tags=[], seed=seed, limit=results.LIMIT_SECONDS,
-                        version=store.label(), options=options)
+    tags = [results.NEMESIS] if arguments.nemesis else []
+    result = trial.record(part=store.side.upper(), subject=store.row, tags=tags, seed=seed,
+                          limit=results.LIMIT_SECONDS, version=store.label(), options=options)
+    return result | {"minos": commit(arguments.checkout)}
+
+
+def commit(checkout: Path) -> str:
+    # With a shell, a machine without git records no commit instead of losing the trial.
+    git = subprocess.run("git describe --always --dirty", shell=True, cwd=checkout, capture_output=True, text=True)
+    return git.stdout.strip()
 
 
 def parser(names: list[str]) -> argparse.ArgumentParser:
@@ -42,6 +62,8 @@ def parser(names: list[str]) -> argparse.ArgumentParser:
                      help="directory for the stores and their searches; default: runs/track-record")
     top.add_argument("--results", type=Path, default=trials.DATA / "track-record.jsonl",
                      help="file to which each search adds a line; default: evidence/data/track-record.jsonl")
+    top.add_argument("--checkout", type=lambda path: Path(path).resolve(), default=ROOT,
+                     help="source tree of the Minos to run, such as that of another commit; default: this one")
     commands = top.add_subparsers(dest="command", required=True)
     commands.add_parser("list", help="list the rows, and check that their edits still apply")
     commands.add_parser("table", help="print the table of all results")
@@ -52,6 +74,7 @@ def parser(names: list[str]) -> argparse.ArgumentParser:
         command.add_argument("--only", choices=["subject", "control"], help="omit the other one")
     searching.add_argument("--time", default="10m", help="limit of each search; default: 10m")
     searching.add_argument("--seed", type=int, help="default: a random one for each search")
+    searching.add_argument("--nemesis", action="store_true", help="run Jepsen's nemesis instead of the search")
     other = commands.add_parser("minos", help="run another command of Minos on a row, such as probe, or run healthy")
     other.add_argument("--control", action="store_true", help="on the control instead of the subject")
     other.add_argument("row", choices=names, metavar="ROW")
@@ -83,7 +106,8 @@ def main() -> int:
         [store] = sides(rows[arguments.row], "control" if arguments.control else "subject")
         directory, environment = install(store, arguments.work)
         os.chdir(directory)
-        os.execve(ROOT / "minos", [ROOT / "minos", *arguments.words, "--system", "system.yaml"], environment)
+        minos = arguments.checkout / "minos"
+        os.execve(minos, [minos, *arguments.words, "--system", "system.yaml"], environment)
     else:
         trials.Stop.listen()
         return max([each(store, arguments) for name in arguments.rows for store in sides(rows[name], arguments.only)])

@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from results import Result, is_the_bug, judge, judged_again, latest, outcome, table, upgraded
+from results import NEMESIS, Result, is_the_bug, judge, judged_again, latest, outcome, table, upgraded
 from stores import Problem, Row, Store, read_rows
 
 ROWS = read_rows()
@@ -128,6 +128,14 @@ class ResultsTest(unittest.TestCase):
         names = {file.stem for file in Path(__file__).with_name("scenarios").iterdir()}
         self.assertTrue(names)
         self.assertLessEqual(names, {row.name for row in ROWS.values() if row.control})
+
+    def test_the_nemesis_is_shown_beside_the_search_and_never_counts_for_it(self) -> None:
+        tag: Result = {"tags": [NEMESIS]}
+        found, missed, control = searched(ETCD.subject, LOSS), searched(ETCD.subject), searched(CONTROL)
+        self.assertEqual("0 of 1", self.score(missed, found | tag, control))
+        self.assertEqual("0 of 1", self.score(found, control | tag))
+        self.assertIn("passed in 600 s. Jepsen's nemesis: found after 40 s", table([ETCD], [missed, found | tag]))
+        self.assertNotIn("nemesis", table([ETCD], [found, control]))
 
     def test_a_late_finding_does_not_count(self) -> None:
         late = searched(ETCD.subject, LOSS | {"seconds": 601})

@@ -1,0 +1,86 @@
+"""Runs the tests of Jepsen's nemesis on a store, as the baseline of a search. The module planted-bugs draws them."""
+
+import json
+import math
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from stores import Problem
+
+sys.path.append(str(Path(__file__).resolve().parent.parent / "evidence"))
+import trials  # noqa: E402
+
+# A query is answered by the Java class TrialQueries.
+Query = Callable[..., Any]
+
+
+def seconds(time: str) -> int:
+    match = re.fullmatch(r"([1-9]\d*)([smh])", time)
+    if not match:
+        raise Problem(f"With --nemesis, --time takes a whole number with s, m or h, such as 3m, not '{time}'.")
+    return int(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
+
+
+def queries(checkout: Path) -> Query:
+    if not (checkout / "planted-bugs/target/classes/dev/minos/bugs/search/TrialQueries.class").exists():
+        raise Problem(f"The nemesis is not built. In {checkout}, run: mvn -DskipTests -pl planted-bugs -am package")
+    java = Path(os.environ["JAVA_HOME"], "bin", "java") if os.environ.get("JAVA_HOME") else "java"
+    classes = ":".join(f"{checkout}/{module}/target/{part}"
+                       for module in ("scenarios", "planted-bugs") for part in ("classes", "lib/*"))
+
+    def query(*words: object) -> Any:
+        command = [str(java), "-XX:TieredStopAtLevel=1", "-cp", classes, "dev.minos.bugs.search.TrialQueries"]
+        answer = subprocess.run([*command, *map(str, words)], capture_output=True, text=True, process_group=0)
+        if answer.returncode:
+            raise Problem(f"The query '{words[0]}' failed: " + answer.stderr.partition("\n")[0])
+        return json.loads(answer.stdout)
+
+    return query
+
+
+def run(trial: trials.Trial, query: Query, seed: int, limit: int, options: list[str],
+        is_found: Callable[[list[trials.Record]], bool]) -> None:
+    """Starts tests until the bug is found or the time is over. The last one runs to its end, as an episode does."""
+    def ask(*words: object) -> Any:
+        """The start of a JVM for a query is not charged to the trial."""
+        before = trial.seconds()
+        answer = query(*words)
+        trial.began += trial.seconds() - before
+        return answer
+
+    findings: list[trials.Record] = []
+    while not is_found(findings) and trial.seconds() < limit and not trials.Stop.number:
+        number = trial.outcomes.total() + 1
+        file = trial.home / f"test-{number}.yaml"
+        file.write_text(ask("nemesis", seed, number))
+        command = ["run", str(file), "--stop-at-violation", *options]
+        tests = trial.command(command, trial.home, math.inf).get("scenarios")
+        if not tests:
+            # Minos refused the test or could not start, and would do so again.
+            return
+        trial.outcomes[tests[0]["outcome"]] += 1
+        if tests[0]["outcome"] == "violated":
+            directory = Path(tests[0]["directory"])
+            findings += [_finding(trial, directory, symptom) for symptom in ask("findings", directory)]
+    # The exit code of the last test says nothing about the earlier ones.
+    if findings or trial.outcomes["expected"]:
+        trial.exit = 1 if findings else 0
+
+
+def _finding(trial: trials.Trial, run: Path, symptom: trials.Record) -> trials.Record:
+    sentence = json.loads((run / "verdict.json").read_bytes())["sentence"]
+    return {"description": symptom["description"], "seconds": round(trial.seconds(), 3), "key": symptom["key"],
+            "sentence": sentence.replace(f"{trial.work}/", ""), "run": str(run.relative_to(trial.work)),
+            "faults": _plan((run / "scenario.yaml").read_text()),
+            "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"])}
+
+
+def _plan(scenario: str) -> list[str]:
+    """Reads the plan of a scenario that Minos has written, which has one quoted step in each line."""
+    steps = re.search(r"^plan:\n((?:  - .*\n)*)", scenario, re.MULTILINE)
+    return re.findall(r"  - '(.*)'", steps[1]) if steps else []
