@@ -46,7 +46,17 @@ final class ApiPage {
 
                 Generated from `GET /openapi.json`, which also has the field types and the node-to-node requests.
                 See also the [guarantees](node.md#guarantees) and
-                [access scopes](node.md#security).
+                [access scopes](node.md#security). [Use the nodes](../guides/use-the-nodes.md) walks through the common requests.
+
+                ```console
+                $ curl -L -X PUT -d hello http://127.0.0.1:8080/key/greeting
+                {"version":2,"created":true}
+                $ curl -L 'http://127.0.0.1:8080/key/greeting?level=consistent'
+                {"greeting":"hello"}
+                ```
+
+                A read returns an object with the key and its value, or the bare value with `Accept: application/octet-stream`.
+                The header `ETag` has the key's version.
 
                 """);
         page.append(document.at("/info/description").asText()).append("\n\n## Requests\n");
