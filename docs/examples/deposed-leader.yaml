@@ -1,0 +1,22 @@
+# The failure of docs/guides/inspect-a-report.md.
+name: deposed-leader
+description: Consistent reads must stay linearizable while the leader is cut off and replaced.
+nodes: 3
+node-options:
+  # The read path of Apache Ratis 3.3.0, which has a bug, in place of the nodes' own.
+  consistent-reads: ratis
+  # The upper bound makes an isolated leader slow to step down, while a follower can start an election at the lower one.
+  election-timeout: 500ms..4s
+workload:
+  keys: 2
+  timeout: 1s
+  clients:
+    - {count: 3, rate: 1, mix: {write: 1}}
+    - {count: 3, rate: 40, mix: {consistent-read: 1}}
+# The leader is isolated again and again, until a consistent read has been stale or the time is over.
+time: 90s
+until: consistent
+schedule:
+  - {fault: isolate leader, for: 9s, reach: failover}
+  - {wait: 2s}
+expect: {consistent: linearizable}
