@@ -46,7 +46,7 @@ final class ApiPage {
 
                 Generated from `GET /openapi.json`, which also has the field types and the node-to-node requests.
                 See also the [guarantees](node.md#guarantees) and
-                [access scopes](node.md#security). [Use the nodes](../guides/use-the-nodes.md) walks through the common requests.
+                [access scopes](node-security.md#tokens). [Use the nodes](../guides/use-the-nodes.md) walks through the common requests.
 
                 ```console
                 $ curl -L -X PUT -d hello http://127.0.0.1:8080/key/greeting
