@@ -72,6 +72,9 @@
     <uplot.version>1.6.30</uplot.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
 
+    <!-- Failsafe does not read skipTests itself. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- Test JVMs of a module. Each loads and compiles the same classes, and .mvn/maven.config already runs three modules. -->
     <test.forks>1</test.forks>
     <it.forks>1</it.forks>
