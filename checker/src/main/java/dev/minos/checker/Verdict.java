@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.explain.MostTelling;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -25,12 +26,15 @@ public sealed interface Verdict {
             keys = List.copyOf(keys);
         }
 
-        /** One for each violated key. */
+        /**
+         * One for each violated key, in the order of the keys, except that the most telling one is first: one that no
+         * lagging replica can explain, or else the one whose evidence is oldest, such as the stalest read.
+         */
         public List<Counterexample> counterexamples() {
-            return keys.stream()
+            return MostTelling.first(keys.stream()
                     .map(KeyResult::counterexample)
                     .filter(Objects::nonNull)
-                    .toList();
+                    .toList());
         }
 
         /** The first of them. */

@@ -2,6 +2,7 @@ package dev.minos.checker.internal.explain;
 
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.internal.text.Excerpts;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -62,12 +63,13 @@ public final class OperationPicture {
     public static List<String> draw(List<Operation> operations, Map<Integer, String> roles, List<Evidence> evidence) {
         int hidden = Math.max(0, operations.size() - MOST_OPERATIONS);
         boolean severalKeys = operations.stream().map(Operation::key).distinct().count() > 1;
-        Function<Operation, String> label =
-                o -> (severalKeys && o.key() != null ? value(o.key()) + ": " : "") + label(o, evidence);
         List<Operation> inOrder = operations.stream()
                 .sorted(Comparator.comparingInt(Operation::invoked))
                 .skip(hidden)
                 .toList();
+        Excerpts excerpts = Excerpts.among(inOrder.stream(), LONGEST_VALUE, "...");
+        Function<Operation, String> label =
+                o -> (severalKeys && o.key() != null ? value(o.key()) + ": " : "") + label(excerpts.in(o), evidence);
         OperationPicture picture = new OperationPicture(inOrder);
         int names = inOrder.stream().mapToInt(o -> name(o).length()).max().orElse(0);
         int labels =
@@ -78,6 +80,9 @@ public final class OperationPicture {
         }
         for (Operation operation : inOrder) {
             String role = roles.getOrDefault(operation.index(), "");
+            if (excerpts.in(operation).argument() instanceof Excerpts.Excerpt excerpt) {
+                role = role.replace(Phrases.value(operation.argument()), value(excerpt));
+            }
             String line = padded(name(operation), names) + picture.bar(operation) + "  "
                     + padded(label.apply(operation), labels) + role;
             lines.add(line.stripTrailing());
@@ -179,6 +184,9 @@ public final class OperationPicture {
     }
 
     private static String value(@Nullable Object value) {
+        if (value instanceof Excerpts.Excerpt excerpt) {
+            return excerpt.text().replaceAll("\\p{Cc}", "?");
+        }
         String text = value == null ? "nothing" : Values.text(value);
         String shown = text.replaceAll("\\p{Cntrl}", "?");
         int limit = value instanceof Collection || value instanceof Map ? LONGEST_STRUCTURE : LONGEST_VALUE;
