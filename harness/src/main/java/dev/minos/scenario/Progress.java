@@ -13,12 +13,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress line of a run. On a terminal it is redrawn four times a second; elsewhere a new line is printed when the
- * phase or the fault changes, and every ten seconds.
+ * The progress line of a run. On a terminal it is redrawn four times a second; a log gets a line only when
+ * the active faults change.
  */
 public final class Progress implements AutoCloseable {
     private static final long TERMINAL_NANOS = Duration.ofMillis(250).toNanos();
-    private static final long LOG_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long SUMMARY_NANOS = Duration.ofSeconds(60).toNanos();
 
     private final String scenario;
@@ -55,27 +54,28 @@ public final class Progress implements AutoCloseable {
     }
 
     private void show() {
-        String lastShown = "";
-        long lastPrinted = 0;
+        String lastFault = null;
         long lastSummary = System.nanoTime();
         while (!closed) {
             if (System.nanoTime() - lastSummary > SUMMARY_NANOS) {
                 lastSummary = System.nanoTime();
                 summarize();
             }
-            String shown = state.phase() + "|" + faults.get();
+            String fault = faults.get();
             if (display.terminal()) {
                 // Without wrapping: what does not fit on the line would stay on the screen.
                 display.out().print("\r\033[K\033[?7l" + line() + "\033[?7h");
                 display.out().flush();
-            } else if (soFar.get() == null && !shown.equals(lastShown)
-                    || (soFar.get() == null
-                            && state.elapsed().toNanos() > 0
-                            && System.nanoTime() - lastPrinted > LOG_NANOS)) {
-                display.out().println(line());
-                lastPrinted = System.nanoTime();
-                lastShown = shown;
+            } else if (fault != null && !fault.equals(lastFault) && soFar.get() == null) {
+                display.out()
+                        .printf(
+                                Locale.ROOT,
+                                "%-16s fault at %d s: %s%n",
+                                scenario,
+                                state.age().toSeconds(),
+                                fault);
             }
+            lastFault = fault;
             LockSupport.parkNanos(TERMINAL_NANOS);
         }
     }

@@ -55,7 +55,14 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Check recorded histories for linearizability or transaction isolation.",
+        abbreviateSynopsis = true,
         footer = {
+            "",
+            "Examples:",
+            "  minos check history.edn",
+            "  minos check --report report.html --measure history.jsonl",
+            "  minos check --model list-append --consistency serializable history.edn",
+            "  minos check --mode default --max-staleness 2s runs/latest",
             "",
             "Exit codes: 0 linearizable, or as the run expected; 1 violated; 2 unknown; 3 the",
             "run's testbed failed; 64 usage error; 65 unreadable input."

@@ -1,5 +1,6 @@
 package dev.minos.cli;
 
+import dev.minos.cli.internal.command.HelpLayout;
 import dev.minos.cli.internal.command.MaelstromArguments;
 import dev.minos.cli.internal.command.PlainKv;
 import dev.minos.cli.internal.command.Subcommands;
@@ -9,10 +10,12 @@ import dev.minos.cli.internal.support.LinuxCommands;
 import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.PlainCommand;
 import dev.minos.scenario.MinosVersion;
+import dev.minos.yaml.internal.Suggestion;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -142,6 +145,11 @@ public final class Main implements Runnable {
                 .setParameterExceptionHandler((exception, unused) -> wrongUsage(exception))
                 .setExecutionExceptionHandler((exception, command, unused) -> failed(exception, command.getErr()));
         configureSubcommands(line);
+        HelpLayout.install(line);
+        if (arguments.length == 0) {
+            line.usage(err);
+            return ExitCode.USAGE;
+        }
         return line.execute(arguments);
     }
 
@@ -182,10 +190,13 @@ public final class Main implements Runnable {
         String text = exception.getMessage() == null ? "Wrong usage" : exception.getMessage();
         if (exception instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().get(0);
-            List<String> near = word.equals("set")
-                            && exception.getCommandLine().getSubcommands().containsKey("put")
+            Set<String> commands =
+                    exception.getCommandLine().getHelp().subcommands().keySet();
+            List<String> near = word.equals("set") && commands.contains("put")
                     ? List.of("kv put")
-                    : unmatched.getSuggestions();
+                    : Suggestion.closest(word, word.startsWith("-") ? Set.of() : commands)
+                            .map(List::of)
+                            .orElseGet(unmatched::getSuggestions);
             text = (word.startsWith("-") ? "There is no option '" : "'") + word + "'"
                     + (word.startsWith("-") ? "" : " is not expected here")
                     + (near.isEmpty() ? "" : "; did you mean '" + near.get(0) + "'?");

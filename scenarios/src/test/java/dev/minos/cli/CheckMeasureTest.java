@@ -1,16 +1,20 @@
 package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.history.HistoryBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +91,37 @@ class CheckMeasureTest {
         assertTrue(text.contains("1 of 1 (p50 30.0 ms, p99 30.0 ms, max 30.0 ms), 1 versions missed at most"), text);
         assertTrue(text.contains("0 of 1 (p50 0 ms, p99 0 ms, max 0 ms)"), text);
         assertTrue(text.contains("read your writes     violated by 1 operation in 1 session"), text);
+        assertTrue(text.contains("writes never seen    1"), text);
+    }
+
+    /** The only consistent read is by a process that does nothing else. */
+    @Test
+    void aSessionGuaranteeThatNoProcessCouldViolateIsNotTested() throws IOException {
+        Path report = directory.resolve("report.html");
+        assertEquals(0, check("check", "--measure", "--mode=consistent", "--report=" + report, file()));
+        assertTrue(out.toString().contains("read your writes     not tested"), out::toString);
+        assertFalse(out.toString().contains("no violation seen"), out::toString);
+        assertTrue(Files.readString(report).contains("<td class=\"n\">not tested</td>"));
+    }
+
+    @Test
+    void aSessionGuaranteeIsTestedOnlyWithinOneKey() throws IOException {
+        Path file = directory.resolve("own.jsonl");
+        for (String key : List.of("y", "x")) {
+            HistoryBuilder history =
+                    History.builder().invoke(1, "write", "x", "a").ok(1);
+            history.invoke(2, "write", "y", "a").ok(2).invoke(1, "read", key).ok(1, "a");
+            Histories.writeJsonl(history.invoke(1, "read", key).ok(1, "a").build(), file);
+            out.getBuffer().setLength(0);
+
+            assertEquals(0, check("check", "--measure", file.toString()));
+
+            String text = out.toString();
+            assertEquals(key.equals("x"), text.contains("read your writes     no violation seen"), text);
+            assertTrue(text.contains("monotonic reads      no violation seen"), text);
+            assertTrue(text.contains("monotonic writes     not tested"), text);
+            assertTrue(text.contains("writes follow reads  not tested"), text);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.scenario.MinosVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Wrong usage is answered with one sentence and an exit code, and nothing is started. */
 final class MainTest {
@@ -29,8 +32,9 @@ final class MainTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "                     | Name a command",
-                "rnu                  | rnu",
+                "rnu                  | did you mean 'run'?",
+                "serach --time 1m     | did you mean 'search'?",
+                "cluster dwon         | did you mean 'down'?",
                 "run --sed 4          | There is no option '--sed'; did you mean '--seed'?",
                 "run --seed soon      | 'soon' is not a long",
                 "run helthy           | There is no scenario or suite 'helthy'. Did you mean 'healthy'?",
@@ -54,14 +58,14 @@ final class MainTest {
                 "help rnu             | There is no command 'minos rnu'. Did you mean 'run'?",
                 "kv help lease grnt   | There is no command 'minos kv lease grnt'. Did you mean 'grant'?",
                 "kv put               | Missing parameter: 'KEY'. See 'minos kv put --help'.",
-                "kv ptu               | 'ptu' is not expected here",
+                "kv ptu               | 'ptu' is not expected here; did you mean 'put'?",
                 "list fauls           | did you mean 'faults'?",
                 "init                 | system or scenario",
                 "init system /no/such | There is no directory /no.",
                 "replay /             | / is not the directory of a single run.",
             })
     void wrongUsageIsOneSentence(String arguments, String part) {
-        assertEquals(ExitCode.USAGE, run(arguments == null ? "" : arguments));
+        assertEquals(ExitCode.USAGE, run(arguments));
         String said = err.toString().strip();
         assertTrue(said.startsWith("minos: "), said);
         assertTrue(said.contains(part), said);
@@ -147,6 +151,43 @@ final class MainTest {
                 "Test a store run search probe maelstrom list init report serve replay shrink Check a history check"
                         + " Run the store node kv cluster fault Other commands: bench help",
                 outline);
+    }
+
+    @Test
+    void withoutACommandTheCommandsAreListed() {
+        assertEquals(ExitCode.USAGE, run(""));
+        assertTrue(err.toString().contains("\n  search "), err.toString());
+        assertEquals("", out.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run, Output, --json", "search, Faults, --without", "check, Reading the file, --format"})
+    void aLongHelpHasExamplesAndGroups(String command, String group, String option) {
+        assertEquals(0, run(command + " --help"));
+        String help = out.toString();
+        assertTrue(help.startsWith("Usage: minos " + command + " [OPTIONS]"), help);
+        assertTrue(help.contains("Examples:\n  minos " + command + " "), help);
+        assertTrue(help.matches("(?s).*\n" + group + ":\n( [^\n]*\n)* +" + option + "[ =].*"), help);
+    }
+
+    @Test
+    void everyHelpHasItsOptionsOnceAndWrapsOnlyBetweenWords() {
+        Subcommands.addAllTo(new CommandLine(new Main())).getSubcommands().forEach((name, command) -> {
+            out.getBuffer().setLength(0);
+            assertEquals(0, run("help " + name));
+            String help = out.toString();
+            assertTrue(help.lines().noneMatch(line -> line.matches(" {8}[a-z].*")), help);
+            String joined = help.replaceAll("\\s+", " ");
+            for (OptionSpec option : command.getCommandSpec().options()) {
+                String row = " {2,6}(-\\w, )?(--[\\w-]+, )?" + option.longestName() + "([ =\\[,].*)?";
+                assertEquals(
+                        option.hidden() ? 0 : 1,
+                        help.lines().filter(line -> line.matches(row)).count(),
+                        row + help);
+                String text = String.join(" ", option.description()).replaceAll("\\s+", " ");
+                assertTrue(option.hidden() || text.contains("%") || joined.contains(text), text + help);
+            }
+        });
     }
 
     private int run(String line) {

@@ -20,12 +20,13 @@ class ProgressTest {
 
     private final StringWriter out = new StringWriter();
     private final RunState state = new RunState();
+    private final AtomicReference<String> fault = new AtomicReference<>();
 
     private Progress start(boolean terminal) {
         return Progress.start(
                 Catalogue.scenario("healthy").orElseThrow(),
                 state,
-                new ProgressSources(() -> Optional.of(LEADER), () -> null, () -> null),
+                new ProgressSources(() -> Optional.of(LEADER), fault::get, () -> null),
                 new Progress.Display(new PrintWriter(out, true), terminal));
     }
 
@@ -54,7 +55,7 @@ class ProgressTest {
                 Catalogue.scenario("healthy").orElseThrow(),
                 state,
                 new ProgressSources(leader::get, () -> null, () -> null),
-                new Progress.Display(new PrintWriter(out, true), false))) {
+                new Progress.Display(new PrintWriter(out, true), true))) {
             await("op/s  starting");
             leader.set(Optional.of(LEADER));
             state.enter("warm-up");
@@ -75,13 +76,18 @@ class ProgressTest {
     }
 
     @Test
-    void elsewhereThereIsALineForEachThingThatChanges() throws InterruptedException {
+    void aLogGetsOnlyTheFaults() throws InterruptedException {
         try (Progress progress = start(false)) {
-            await("starting");
-            state.enter("warm-up");
-            await("warm-up");
+            state.enter("running");
+            fault.set("isolate n2");
+            await("isolate n2");
+            state.enter("quiet");
+            fault.set("kill n1");
+            await("kill n1");
         }
-        assertEquals(2, out.toString().lines().count(), out::toString);
+        assertTrue(
+                out.toString().matches("healthy +fault at \\d+ s: isolate n2\nhealthy +fault at \\d+ s: kill n1\n"),
+                out::toString);
         assertFalse(out.toString().contains("\u001b"), out::toString);
     }
 }

@@ -2,6 +2,7 @@ package dev.minos.yaml.internal;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Optional;
 import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /** Suggests the known word that is closest to a misspelled one. */
@@ -10,11 +11,16 @@ public final class Suggestion {
 
     /** " Did you mean 'x'?" with a leading space, or the list of known words if none is close. */
     public static String of(String word, Collection<String> known) {
-        return known.stream()
-                .filter(candidate -> isClose(word, candidate))
-                .min(Comparator.comparingInt(candidate -> distance(word, candidate)))
+        return closest(word, known)
                 .map(candidate -> " Did you mean '" + candidate + "'?")
                 .orElseGet(() -> known.isEmpty() ? "" : " Known: " + String.join(", ", known) + ".");
+    }
+
+    /** Empty if no known word is close. */
+    public static Optional<String> closest(String word, Collection<String> known) {
+        return known.stream()
+                .filter(candidate -> isClose(word, candidate))
+                .min(Comparator.comparingInt(candidate -> distance(word, candidate)));
     }
 
     private static boolean isClose(String word, String candidate) {

@@ -16,6 +16,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.client.Pace;
@@ -28,6 +29,7 @@ import dev.minos.system.SystemUnderTest;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +41,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -285,12 +288,45 @@ public record RunInfo(
         if (json.path("maxStaleness").has(mode)) {
             return "the scenario's max-staleness";
         }
-        String setBy = Stream.of("leader-lease", "election-timeout")
+        String setBy =
+                leaseOption().map(option -> ", from the scenario's " + option).orElse("");
+        return isBoundByLease(mode) ? "the nodes' lease" + setBy : "the system's claim";
+    }
+
+    private Optional<String> leaseOption() {
+        return Stream.of("leader-lease", "election-timeout")
                 .filter(RunFiles.texts(json.path("nodeOptions"))::contains)
-                .findFirst()
-                .map(option -> ", from the scenario's " + option)
-                .orElse("");
-        return system.equals("minos") ? "the nodes' lease" + setBy : "the system's claim";
+                .findFirst();
+    }
+
+    private boolean isBoundByLease(String mode) {
+        return system.equals("minos") && !json.path("maxStaleness").has(mode);
+    }
+
+    /** What a sentence calls the mode's staleness bound. */
+    public String boundName(String mode) {
+        return isBoundByLease(mode) ? "lease" : "bound";
+    }
+
+    /** "no default read was staler than the 6 s lease (set by the scenario's leader-lease)". */
+    public String boundSentence(String mode, StalenessBound bound) {
+        String subject = switch (bound.status()) {
+            case HOLDS -> "no";
+            case VIOLATED -> "a";
+            case UNKNOWN, UNCHECKED -> "it is unknown whether a";
+        };
+        String source = isBoundByLease(mode)
+                ? leaseOption()
+                        .map(option -> " (set by the scenario's " + option + ")")
+                        .orElse("")
+                : " (" + boundSource(mode) + ")";
+        return subject + " " + mode + " read was staler than the " + seconds(bound.limit()) + " " + boundName(mode)
+                + source;
+    }
+
+    /** A bound without rounding, such as "2.1 s". */
+    public static String seconds(Duration limit) {
+        return BigDecimal.valueOf(limit.toNanos(), 9).stripTrailingZeros().toPlainString() + " s";
     }
 
     public boolean isOfRegisters() {

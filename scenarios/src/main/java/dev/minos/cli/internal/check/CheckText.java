@@ -84,7 +84,7 @@ public record CheckText(PrintWriter out) {
         mode.warnings().forEach(warning -> printCut("    warning: " + warning));
         ModeConsistency measures = mode.result().measures();
         if (measures != null) {
-            new MeasuresText(out).print(measures);
+            new MeasuresText(out).print(measures, judged.history());
         }
     }
 

@@ -71,8 +71,7 @@ final class ModeTable {
             for (ModeResult mode : result.modes()) {
                 StalenessBound bound = mode.bound();
                 if (bound != null && bound.status() != StalenessBound.Status.UNCHECKED) {
-                    String source = RunInfo.of(result).boundSource(mode.mode());
-                    String text = mode.mode() + " staleness: bound " + bound.text() + " (" + source + ")";
+                    String text = RunInfo.of(result).boundSentence(mode.mode(), bound);
                     bounds.computeIfAbsent(text, first -> new ArrayList<>())
                             .add(result.scenario().name());
                 }
@@ -80,7 +79,7 @@ final class ModeTable {
         }
         List<String> lines = new ArrayList<>();
         bounds.forEach((text, names) ->
-                lines.add(text + " in " + (names.size() == 1 ? names.get(0) : names.size() + " scenarios")));
+                lines.add("in " + (names.size() == 1 ? names.get(0) : names.size() + " scenarios") + ", " + text));
         if (isPartial) {
             lines.add("only the scenarios of registers are compared");
         }
