@@ -77,13 +77,13 @@ public final class ReportPage {
         return write(runOrSuiteDirectory, Run.Source.RECHECK);
     }
 
-    /** The simplest anomaly of each mode that made this run fail, and its nodes, for the page of a search. Not API. */
+    /** The most telling anomaly of each mode that made this run fail, and its nodes, for the page of a search. Not API. */
     public static List<Markup> counterexamples(Path runDirectory) throws IOException {
         Run run = Run.read(runDirectory.toRealPath(), Run.Source.STORED);
         Stream<Markup> figures = run.verdicts().stream()
                 .filter(mode -> !Violation.of(mode).isEmpty())
                 .filter(mode -> !WhySection.status(run, mode).isTolerated())
-                .map(new WhySection(run)::simplest);
+                .map(new WhySection(run)::mostTelling);
         return Stream.concat(figures, Stream.of(NodesSection.of(run)))
                 .filter(part -> !part.html().isEmpty())
                 .toList();

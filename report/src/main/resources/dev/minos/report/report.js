@@ -344,7 +344,7 @@
   }
 
   /** Points [time, value, kind, …] over a chart; those that are crossed are drawn as ✕, or as □ if indeterminate. */
-  function scatter(points, shown, crossed) {
+  function scatter(points, shown, crossed, opacity = 0.45) {
     const dot = (u, x, y, r) => u.ctx.fillRect(x - r, y - r, 2 * r, 2 * r);
     const cross = (u, x, y, r) => {
       u.ctx.beginPath();
@@ -369,7 +369,7 @@
         const x = u.valToPos(point[0], "x", true);
         const y = u.valToPos(point[1], "y", true);
         u.ctx.fillStyle = u.ctx.strokeStyle = colours[point[2]];
-        u.ctx.globalAlpha = crossed(point) ? 0.9 : 0.45;
+        u.ctx.globalAlpha = crossed(point) ? 0.9 : opacity;
         const r = 3 * devicePixelRatio;
         if (crossed(point) && point[3] === INDETERMINATE) u.ctx.strokeRect(x - r, y - r, 2 * r, 2 * r);
         else if (crossed(point)) cross(u, x, y, r);
@@ -389,25 +389,51 @@
   }
 
   function staleness(host, group, data, kinds) {
-    const parts = frame(host, "Age of stale reads", "Points: how long a newer value had existed when the read began. Blank: no stale reads.");
+    const title = "Age of stale reads" + (host.dataset.scenario ? " in " + host.dataset.scenario : "");
+    const parts = frame(host, title, "Points: how long a newer value had existed when the read began. Dashed: a mode's bound. Shaded: a fault was active.");
     const shown = kinds.map(() => true);
+    const bounded = data.readModes.filter(mode => mode.boundMillis != null);
+    const heights = [...data.stale, ...bounded.map(mode => [0, mode.boundMillis])];
+    // A linear scale shows how the modes differ, and a logarithmic one also the short lags.
+    const isLinear = host.matches(".ages");
+    const strongestLast = [...data.stale].sort((a, b) => b[2] - a[2]);
     const made = plot(
       parts,
       group,
       data,
       {
-        scales: { y: { distr: 3, range: () => logRange(data.stale) } },
-        axes: logAxes(),
+        height: 220,
+        scales: { y: isLinear ? { range: [0, 1.08 * Math.max(...heights.map(point => point[1]))] } : { distr: 3, range: () => logRange(heights) } },
+        axes: isLinear ? axes({ values: (_, splits) => splits.map(s => (s ? millis(s).replace(/\.0 /, " ") : "0")) }) : logAxes(),
         series: [{}, { show: false }],
-        plugins: [scatter(data.stale, shown, () => false)],
+        plugins: [scatter(strongestLast, shown, () => false, 0.85), { hooks: { draw: [u => bounded.forEach(mode => shown[mode.kind] && boundLine(u, mode, kinds[mode.kind].label))] } }],
       },
       [[data.start, data.end], [null, null]],
     );
-    const stale = kinds.filter(({ k }) => data.stale.some(point => point[2] === k));
-    legend(parts, stale.map(({ k, label }) => ({ label, kind: k })), (i, on) => {
-      shown[stale[i].k] = on;
+    const lines = data.readModes.map(({ kind, summary, bound }) => ({ kind, label: kinds[kind].label + ": " + summary + (bound && ", " + bound) }));
+    legend(parts, lines, (i, on) => {
+      shown[lines[i].kind] = on;
       made.redraw();
     });
+  }
+
+  function boundLine(u, mode, label) {
+    const { left, width } = u.bbox;
+    const y = u.valToPos(mode.boundMillis, "y", true);
+    u.ctx.save();
+    u.ctx.strokeStyle = kindColour(mode.kind);
+    u.ctx.lineWidth = 1.5 * devicePixelRatio;
+    u.ctx.setLineDash([6 * devicePixelRatio, 4 * devicePixelRatio]);
+    u.ctx.beginPath();
+    u.ctx.moveTo(left, y);
+    u.ctx.lineTo(left + width, y);
+    u.ctx.stroke();
+    u.ctx.font = 11 * devicePixelRatio + "px system-ui, sans-serif";
+    u.ctx.fillStyle = style("--ink");
+    u.ctx.textAlign = "left";
+    u.ctx.textBaseline = "bottom";
+    u.ctx.fillText(label + ": " + mode.bound, left + 4 * devicePixelRatio, y - 2 * devicePixelRatio);
+    u.ctx.restore();
   }
 
   const decades = (_, splits) => splits.map(s => (Number.isInteger(+Math.log10(s).toFixed(6)) ? s : null));
@@ -651,8 +677,24 @@
     svg.parentElement.addEventListener("scroll", ({ target }) => {
       const x = (target.scrollLeft * svg.viewBox.baseVal.width) / svg.getBoundingClientRect().width;
       svg.querySelector(".names").setAttribute("transform", `translate(${x || 0})`);
+      keepLabelsInView(svg, x || 0);
     });
   });
+
+  /** The words of an operation that has left the view stay at its edge, until the next one of the lane needs the room. */
+  function keepLabelsInView(svg, scrolled) {
+    const names = svg.querySelector(".names path").getBBox();
+    const ops = [...svg.querySelectorAll(".op")].map(op => ({ op, bar: op.querySelector("rect").getBBox() }));
+    ops.forEach(({ op, bar }, i) => {
+      const next = ops.slice(i + 1).find(other => other.bar.y === bar.y);
+      const words = [...op.querySelectorAll(".op-label, .op-note")];
+      const room = next ? next.bar.x - bar.x - Math.max(...words.map(text => text.getBBox().width)) - 8 : Infinity;
+      const shift = Math.max(0, Math.min(room, scrolled + names.x + names.width + 4 - bar.x));
+      words.forEach(text => text.setAttribute("transform", `translate(${shift})`));
+      op.querySelector(".earlier")?.remove();
+      if (shift > bar.width) op.append(minos.drawing("text", { class: "earlier", x: bar.x + shift, y: bar.y + 11 }, "◀ ended earlier"));
+    });
+  }
 
   document.querySelectorAll(".why-figure").forEach(figure => {
     const run = figure.closest("[data-run]")?.dataset.run ?? figure.closest("article.run")?.id;
@@ -678,6 +720,10 @@
   // ---- start: visible runs one after the other, so that the page can be read meanwhile; others when opened or printed ----
 
   const waiting = new Map();
+  document.querySelectorAll(".ages").forEach(host => {
+    const data = all[host.dataset.run];
+    waiting.set(host, () => staleness(host, { key: "overview", members: [], zoomed: null }, data, data.kinds.map((label, k) => ({ k, label }))));
+  });
   document.querySelectorAll(".charts").forEach((host, i) => {
     const data = all[host.dataset.run];
     if (data) waiting.set(host, () => charts(host, data));

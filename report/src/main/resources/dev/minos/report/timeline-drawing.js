@@ -3,8 +3,8 @@
 // Draws and moves a timeline: an overview to scale, and the visible part of the lanes.
 (() => {
   const { drawing, kindCss } = minos;
-  const { OUTCOMES, STEP, CHARACTER, seconds, caption, grouped, assignLanes, layOut } = minos.timeline;
-  const [GUTTER, TOP, LANE] = [110, 44, 28];
+  const { OUTCOMES, STEP, CHARACTER, seconds, isStale, caption, grouped, assignLanes, layOut } = minos.timeline;
+  const [GUTTER, TOP, LANE, TIMES] = [110, 30, 28, 18];
 
   const clamp = (value, low, high) => Math.max(low, Math.min(high, value));
   const box = (name, x, y, width, height, ...children) => drawing("rect", { class: name, x, y, width, height }, ...children);
@@ -82,7 +82,7 @@
     highlight(op) {
       this.selected = op;
       const inView = op.end.x >= this.left && op.captionEnd <= this.left + this.width;
-      this.draw(inView ? this.left : (op.start.x + op.captionEnd - this.width) / 2);
+      this.draw(inView ? this.left : Math.min(op.start.x - STEP, (op.start.x + op.captionEnd - this.width) / 2));
     }
 
     /** Where an event is in the overview: by its time, or by its position if the history has no times. */
@@ -108,7 +108,8 @@
         const bad = ops.filter(op => op.outcome === "fail" || op.outcome === "info").length;
         const bar = (name, n) => box(name, x, 44 - Math.ceil(n * unit), 3, n * unit + 1, title(`${ops.length} invoked, ${bad} failed or indeterminate`));
         this.overview.append(bar("density", ops.length), bar("trouble", bad));
-        if (ops.some(op => this.cited.has(op.index))) this.overview.append(text("trouble", x - 3, 11, "▼"));
+        if (ops.some(op => this.cited.has(op.index))) this.overview.append(text("mark", x - 3, 11, "▼"));
+        else if (ops.some(isStale)) this.overview.append(text("mark", x - 3, 11, "▽"));
       }
       this.overview.append(this.window);
     }
@@ -116,7 +117,7 @@
     draw(wanted) {
       const left = (this.left = clamp(wanted, 0, this.length - this.width));
       const right = left + this.width;
-      const height = TOP + this.owners.length * LANE + 2;
+      const height = TOP + this.owners.length * LANE + TIMES;
       const x = at => at - left + GUTTER;
       const y = op => TOP + op.lane * LANE + 20;
       const reach = op => (op.outcome === "info" && op === this.selected ? this.length : Math.max(op.end.x, op.point?.x ?? 0));
@@ -153,12 +154,12 @@
         const row = taken[0] <= Math.max(start, taken[1]) ? 0 : 1;
         const at = Math.max(start + 3, taken[row]);
         taken[row] = at + CHARACTER * name.length + STEP;
-        parts.push(box("fault", start, 16, clamp(x(edge(to)) - start, 2, this.width), height, title(name)), text("fault-name", at, 28 + 12 * row, name));
+        parts.push(box("fault", start, 2, clamp(x(edge(to)) - start, 2, this.width), height - TIMES - 2, title(name)), text("fault-name", at, 14 + 12 * row, name));
       }
       let free = 0;
       for (const event of events) {
         if (event.time < 0 || event.step || event.x < free || event.x > this.left + this.width - 60) continue;
-        parts.push(text("tick", x(event.x) - 1, 12, "|" + seconds(event.time)));
+        parts.push(text("tick", x(event.x) - 1, height - 5, "|" + seconds(event.time)));
         free = event.x + 110;
       }
       return parts;
@@ -166,7 +167,7 @@
 
     entry(op, x, y, reach) {
       const isSame = op.value >= 0 && op.value === this.selected?.value;
-      const classes = ["entry", OUTCOMES[op.outcome], op === this.selected && "selected", isSame && "same", this.cited.has(op.index) && "cited"];
+      const classes = ["entry", OUTCOMES[op.outcome], op === this.selected && "selected", isSame && "same", this.cited.has(op.index) && "cited", isStale(op) && "stale"];
       const [from, to, until] = [op.start.x, op.end.x, reach].map(at => clamp(x(at), 0, this.width + 2 * GUTTER));
       const words = op.captionEnd - op.start.x - STEP;
       // The caption of a long operation stays in view.

@@ -3,11 +3,12 @@
 // The timeline of one key: its controls, the details of the selected operation, and the links that lead to it.
 (() => {
   const { element, kindCss, millis } = minos;
-  const { OUTCOMES, seconds, caption, unpack, Drawing } = minos.timeline;
+  const { OUTCOMES, seconds, isStale, caption, unpack, Drawing } = minos.timeline;
   const MAX_LISTED_KEYS = 500;
   const MAX_CITED = 12;
 
   const count = n => n.toLocaleString("en");
+  const staleness = op => (!isStale(op) ? "" : op.age ? "stale by " + millis(op.age / 1000) : "stale");
   const button = (onclick, ...children) => Object.assign(element("button", { type: "button" }, ...children), { onclick });
 
   class Timeline {
@@ -21,7 +22,9 @@
       this.detail = element("div", { class: "detail", "aria-live": "polite" });
       const help = "A bar runs from invocation to completion. Solid: ok. ≠: mismatch or rejection. ✕: failed. ? and dashed: indeterminate, and may take effect at any later time. " +
         "@n1: the node that responded, which after a redirect is not the client's own. After an indeterminate operation, a client of a run continues in its lane as a new process. " +
-        "▼ and bold: part of any reported anomaly; other reads may be stale too. The overview shows failed and indeterminate operations in red. Drag the lanes or click the overview to move. Click an operation, or use the arrow keys, to highlight its value.";
+        (data.marksStale ? "▽: a stale read. ▼ and bold: part of a reported anomaly. " : "▼ and bold: part of a reported anomaly; other reads may be stale too. ") +
+        "The overview shows failed and indeterminate operations in red. Drag the lanes or click the overview to move. Click an operation, or use the arrow keys, to highlight its value.";
+      section.classList.toggle("tolerated-anomalies", data.tolerated);
       section.append(this.controls(), this.legend(), this.citedList, this.view.overview, this.view.lanes, this.detail, this.note, element("p", { class: "hint" }, help));
       window.addEventListener("resize", () => this.view.resize(this.width()));
       this.open(data.keys[0]);
@@ -58,7 +61,8 @@
       const matching = keys.filter(key => name(key).includes(this.keyFilter.value)).slice(0, MAX_LISTED_KEYS);
       const { compare } = new Intl.Collator("en", { numeric: true });
       const listed = [...new Set([this.key, ...matching])].sort((a, b) => compare(a.name ?? "", b.name ?? ""));
-      this.keyList.replaceChildren(...listed.map(key => element("option", { value: keys.indexOf(key) }, `${name(key)} (${count(key.ops.length)})`)));
+      const stale = key => (key.ops.some(isStale) ? `, ${count(key.ops.filter(isStale).length)} stale` : "");
+      this.keyList.replaceChildren(...listed.map(key => element("option", { value: keys.indexOf(key) }, `${name(key)} (${count(key.ops.length)}${stale(key)})`)));
       this.keyList.value = keys.indexOf(this.key);
     }
 
@@ -107,7 +111,7 @@
       this.view.highlight(op);
       const faults = this.data.faults.filter(({ from, to }) => from <= op.end.time && op.time < to).map(({ name }) => "during " + name);
       const times = [op.time >= 0 && "invoked at " + seconds(op.time), op.took >= 0 && "ended after " + millis(op.took / 1000)];
-      const facts = [OUTCOMES[op.outcome], op.error, "process " + op.process, ...times, ...faults].filter(Boolean);
+      const facts = [OUTCOMES[op.outcome], staleness(op), op.error, "process " + op.process, ...times, ...faults].filter(Boolean);
       const book = minos.bookOf(this.section.dataset.of);
       const more = book?.byIndex.has(op.index) ? button(() => minos.showOperation(book, op.index, this.detail, this.view.lanes), "Inspect") : "";
       this.detail.replaceChildren(element("p", {}, element("b", {}, `#${op.index} `, element("bdi", {}, caption(op))), ": " + facts.join(", ") + " ", more), ...this.context(op));
@@ -132,7 +136,7 @@
     /** Selects an operation of any key by its index, or the next one of this key that has the text. */
     find(query) {
       if (/^#\d+$/.test(query)) return this.reveal(+query.slice(1));
-      const matches = this.key.ops.filter(op => `${caption(op)} ${OUTCOMES[op.outcome]} ${op.error}`.includes(query));
+      const matches = this.key.ops.filter(op => `${caption(op)} ${OUTCOMES[op.outcome]} ${staleness(op)} ${op.error}`.includes(query));
       if (matches.length) this.select(matches.find(op => op.invoked > this.view.selected?.invoked) ?? matches[0]);
       else this.detail.replaceChildren(element("p", {}, "No operation in this key's timeline has that text."));
     }

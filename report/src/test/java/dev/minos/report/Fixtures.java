@@ -72,6 +72,22 @@ public final class Fixtures {
         return fixture;
     }
 
+    /** So many default reads are stale, the first by {@code ageMillis}, and within the lease. */
+    static Path leased(Path directory, String name, long leaseMillis, long ageMillis, int stale) {
+        RunFixture fixture = new RunFixture(directory, name).verdict("expected", "");
+        fixture.op(new Op(0, "write", "x", "old", null, "n1", MS, 2 * MS, "ok"))
+                .op(new Op(0, "write", "x", "new", null, "n1", 3 * MS, 4 * MS, "ok"))
+                .op(new Op(0, "read", "x", "new", "default", "n1", 5 * MS, 6 * MS, "ok"));
+        for (int i = 0; i < stale; i++) {
+            long from = (4 + ageMillis - 10L * i) * MS;
+            fixture.op(new Op(1, "read", "x", "old", "default", "n2", from, from + MS, "ok"));
+        }
+        ObjectNode mode = fixture.mode("default", stale > 0 ? "violated" : "linearizable", "any", true);
+        RunFixture.stale(mode, 1 + stale, stale, (double) ageMillis);
+        mode.putObject("stalenessBound").put("millis", leaseMillis).put("status", "holds");
+        return fixture.write();
+    }
+
     static Path forbidden(Path directory) {
         RunFixture fixture = violated(new RunFixture(directory, "paused-leader"), FEW, "v41", "v42", "k7");
         fixture.verdict("violated", "paused-leader: default reads were stale, which this scenario forbids.");

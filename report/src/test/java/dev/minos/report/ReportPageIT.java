@@ -321,7 +321,7 @@ class ReportPageIT {
     @TakesLong
     void aClickNearAPointTellsItsOperation() throws IOException {
         open(Fixtures.violated(directory, 6_000));
-        WebElement latencies = browser.all(".chart").get(1).findElement(By.cssSelector(".u-over"));
+        WebElement latencies = browser.all(".charts .chart").get(1).findElement(By.cssSelector(".u-over"));
         browser.run("arguments[0].scrollIntoView({block: 'center', behavior: 'instant'})", latencies);
         new Actions(browser.driver).moveToElement(latencies, 0, 30).click().perform();
         browser.await("document.querySelector('.op-card')");
@@ -363,13 +363,13 @@ class ReportPageIT {
         browser.await("document.activeElement.classList.contains('op-card')");
         browser.driver.switchTo().activeElement().sendKeys(Keys.ESCAPE);
         browser.await("document.activeElement.classList.contains('culprit')");
-        browser.run("document.querySelectorAll('.chart .u-over')[1].focus()");
+        browser.run("document.querySelectorAll('.charts .chart .u-over')[1].focus()");
         browser.driver.switchTo().activeElement().sendKeys(Keys.ARROW_RIGHT, Keys.ENTER);
-        browser.await("document.querySelector('.chart .op-card')");
-        browser.run("document.querySelectorAll('.chart .u-over')[0].focus()");
-        Object before = browser.run("return document.querySelectorAll('.chart canvas')[0].toDataURL()");
+        browser.await("document.querySelector('.charts .chart .op-card')");
+        browser.run("document.querySelectorAll('.charts .chart .u-over')[0].focus()");
+        Object before = browser.run("return document.querySelectorAll('.charts .chart canvas')[0].toDataURL()");
         browser.driver.switchTo().activeElement().sendKeys("+");
-        assertNotEquals(before, browser.run("return document.querySelectorAll('.chart canvas')[0].toDataURL()"));
+        assertNotEquals(before, browser.run("return document.querySelectorAll('.charts .chart canvas')[0].toDataURL()"));
         browser.driver.switchTo().activeElement().sendKeys("0");
         assertEquals(List.of(), browser.complaints());
     }
@@ -394,7 +394,7 @@ class ReportPageIT {
         assertChartsHavePoints(5);
         String carried = browser.find(".carried").getText();
         assertTrue(carried.contains("cover all " + String.format(Locale.ROOT, "%,d", operations)), carried);
-        WebElement latencies = browser.all(".chart").get(1).findElement(By.cssSelector(".u-over"));
+        WebElement latencies = browser.all(".charts .chart").get(1).findElement(By.cssSelector(".u-over"));
         browser.run("arguments[0].focus()", latencies);
         browser.driver.switchTo().activeElement().sendKeys(Keys.ARROW_RIGHT, Keys.ENTER);
         browser.await("document.querySelectorAll('.op-card .neighbours tbody tr').length > 1");

@@ -171,7 +171,7 @@ class ReportPageTest {
         RunFixture fixture = new RunFixture(directory, "wide");
         int operations = 24_000;
         for (int i = 0; i < operations; i++) {
-            String value = "<&>" + "\u0001".repeat(60) + i;
+            String value = i + "<&>" + "\u0001".repeat(60);
             fixture.op(new RunFixture.Op(
                     1, "write", "k", value, null, "n1", 2L * i * RunFixture.MS, (2L * i + 1) * RunFixture.MS, "ok"));
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.report.RunFixture.Op;
 import dev.minos.report.internal.html.Formats;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
@@ -197,6 +199,43 @@ class SuitePageTest {
         List<String> ids = all(" id=\"([^\"]*)\"", page);
         assertEquals(ids.size(), Set.copyOf(ids).size(), ids::toString);
         assertTrue(ids.containsAll(all("href=\"#([^\"]*)\"", page)), "a link leads nowhere");
+    }
+
+    @Test
+    void theOverviewDrawsTheAnomalyThatTheTerminalDraws() throws IOException {
+        for (String name : List.of("a", "b")) {
+            RunFixture fixture = new RunFixture(directory.resolve(name), name).verdict("expected", "");
+            ObjectNode mode = fixture.traffic(9, 3, S, List.of()).mode("default", "violated", "violation", true);
+            RunFixture.violation(mode, "x", "The first", Map.of(0L, "", 1L, "", 2L, ""));
+            RunFixture.violation(mode, "y", "The shortest", Map.of(0L, ""));
+            fixture.write();
+        }
+        String top = part(page(directory), "<section id=\"top_counterexample\"", "</section>");
+        assertTrue(top.contains("The first"), top);
+    }
+
+    @Test
+    void theOverviewChartsTheStalestReadOfTheStrongestModeAndNamesARaisedLease() throws IOException {
+        Fixtures.leased(directory.resolve("a"), "usual", 2_100, 900, 1);
+        Fixtures.leased(directory.resolve("b"), "patient", 6_000, 4_300, 3);
+        Fixtures.leased(directory.resolve("c"), "calm", 2_100, 0, 0);
+
+        String overview = part(page(directory), "<section id=\"read_modes\"", "</section>");
+
+        assertEquals(List.of("patient"), all("class=\"ages\" data-run=\"(.*?)\"", overview));
+        assertTrue(
+                text(overview)
+                        .contains("patient raises the lease of default reads to 6 s, from 2.1 s in 2 scenarios,"
+                                + " and has 3 of the 4 stale reads of that mode."),
+                overview);
+    }
+
+    @Test
+    void equalBoundsNeedNoRemarkAndFreshReadsNoChart() throws IOException {
+        Fixtures.leased(directory.resolve("a"), "one", 6_000, 0, 0);
+        Fixtures.leased(directory.resolve("b"), "two", 6_000, 0, 0);
+        String page = page(directory);
+        assertFalse(page.contains("raises") || page.contains("class=\"ages\""), page);
     }
 
     @Test

@@ -98,6 +98,64 @@ class TimelinePageIT {
         assertEquals(4, browser.all(".timeline .entry").size());
     }
 
+    @Test
+    void everyStaleReadIsMarkedThoughNoAnomalyCitesIt() throws IOException {
+        open(Fixtures.leased(directory, "leased", 6_000, 4_300, 3));
+        assertEquals(List.of("x (6, 3 stale)"), texts("[name=key] option"));
+        assertEquals(3, browser.all(".timeline .entry.stale").size());
+        assertShows(".overview text", "▽");
+        browser.find(".timeline .lanes").sendKeys(Keys.END);
+        assertShows(".detail", "stale by 4.3 s");
+        assertTrue(
+                browser.find("#read_modes .ages .legend").getText().contains("default reads: 3 of 4 stale, bound 6 s"));
+    }
+
+    @Test
+    void longValuesShowWhereTheyDiffer() throws IOException {
+        String start = "{\"about\":\"" + "x".repeat(90) + "\",\"revision\":";
+        open(valid().op(new Op(0, "write", "x", start + "41}", null, "n1", MS, 2 * MS, "ok"))
+                .op(new Op(1, "write", "x", start + "42}", null, "n1", 3 * MS, 4 * MS, "ok"))
+                .write());
+        assertShows(".entry text", "\"revision\":41}");
+        assertShows(".entry text", "\"revision\":42}");
+    }
+
+    @Test
+    void anOperationWhoseCaptionIsWiderThanTheLanesIsInViewWhenSelected() throws IOException {
+        open(valid().op(new Op(0, "write", "x", "a".repeat(99), null, "n1", MS, 2 * MS, "ok"))
+                .write());
+        browser.run("document.querySelector('.timeline').style.width = '300px'; dispatchEvent(new Event('resize'))");
+        browser.find(".timeline .lanes").sendKeys(Keys.END);
+        assertShows(".selected text", "write");
+    }
+
+    @Test
+    void anOperationHasOneColourInThePictureAndTheTimeline() throws IOException {
+        open(Fixtures.violated(directory));
+        browser.find(".to-timeline").sendKeys(Keys.ENTER);
+        browser.await("document.querySelector('.timeline .selected')");
+        String fill = "return getComputedStyle(document.querySelector(arguments[0])).fill";
+        Object read = browser.run(fill, ".violation .culprit rect");
+        Object write = browser.run(fill, ".violation .write rect");
+        assertEquals(read, browser.run(fill, ".timeline .selected .span"));
+        assertEquals(write, browser.run(fill, ".timeline .same:not(.selected) .span"));
+        assertFalse(read.equals(write));
+    }
+
+    @Test
+    void onAPhoneACounterexampleOpensWithTheLabelsOfItsWritesInView() throws IOException {
+        try {
+            browser.size(390, 800).open(ReportPage.write(Fixtures.violated(directory)));
+            browser.await("""
+                    document.querySelector('.picture').scrollLeft > 0
+                    && [...document.querySelector('.violation').querySelectorAll('.op-label')].every(label =>
+                        label.getBoundingClientRect().left >= document.querySelector('.names').getBoundingClientRect().right
+                        && label.getBoundingClientRect().right <= innerWidth)""");
+        } finally {
+            browser.size(1200, 900);
+        }
+    }
+
     /** A write that outlasts forty reads, and a short write beside the first of them. */
     private Path longWrite() {
         RunFixture fixture = valid().op(new Op(0, "write", "x", "a", null, "n1", MS, 100 * MS, "ok"))

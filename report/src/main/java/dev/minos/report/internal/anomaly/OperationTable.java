@@ -1,5 +1,6 @@
 package dev.minos.report.internal.anomaly;
 
+import dev.minos.checker.internal.text.Excerpts;
 import dev.minos.history.Operation;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
@@ -51,10 +52,11 @@ record OperationTable(List<Operation> operations, Violation violation) {
     }
 
     private Stream<Column> columns() {
+        Excerpts excerpts = Formats.excerpts(operations.stream(), VALUE_LENGTH);
         return Stream.of(
                 new Column("index", true, op -> String.valueOf(op.index())),
                 new Column("process", true, op -> String.valueOf(op.process())),
-                new Column("operation", false, op -> TransactionSteps.label(op, violation, VALUE_LENGTH)),
+                new Column("operation", false, op -> TransactionSteps.label(excerpts.in(op), violation, VALUE_LENGTH)),
                 new Column("key", false, op -> Formats.key(op.key())),
                 new Column("mode", false, op -> Formats.visible(Objects.requireNonNullElse(op.mode(), ""), 40)),
                 new Column("node", false, op -> Formats.visible(Objects.requireNonNullElse(op.node(), ""), 20)),

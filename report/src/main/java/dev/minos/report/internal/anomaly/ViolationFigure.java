@@ -10,6 +10,7 @@ import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.internal.result.FaultWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -17,8 +18,9 @@ import java.util.stream.Collectors;
  * One anomaly: its name and description, its evidence, and its operations as a picture and as a table.
  *
  * @param operations those of the violation that the history has, in the order of their invocations
+ * @param groups the group of each operation, by its index
  */
-public record ViolationFigure(Run run, Violation violation, List<Operation> operations) {
+public record ViolationFigure(Run run, Violation violation, List<Operation> operations, Map<Integer, Integer> groups) {
     /** A picture of more operations explains nothing. */
     static final int MAX_DRAWN = 40;
 
@@ -127,6 +129,7 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
                 run.tracks().stream()
                         .filter(track -> !track.spans().isEmpty())
                         .limit(9)
-                        .toList());
+                        .toList(),
+                groups);
     }
 }

@@ -2,6 +2,8 @@ package dev.minos.report.internal.anomaly;
 
 import static dev.minos.report.internal.html.Formats.number;
 
+import dev.minos.checker.internal.text.Excerpts;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -38,6 +40,8 @@ final class ViolationPicture {
     private final List<Operation> operations;
     private final int culprit;
     private final Violation violation;
+    private final Excerpts excerpts;
+    private final Map<Integer, Integer> groups;
     private final boolean severalKeys;
     private final List<FaultWindow> faults;
     private final List<NodeTrack> tracks;
@@ -50,6 +54,8 @@ final class ViolationPicture {
         this.operations = scene.operations();
         this.culprit = scene.culprit();
         this.violation = violation;
+        this.groups = scene.groups();
+        excerpts = Formats.excerpts(operations.stream(), VALUE_LENGTH);
         severalKeys = operations.stream().map(Operation::key).distinct().count() > 1;
         this.faults = scene.faults();
         this.tracks = scene.tracks();
@@ -67,8 +73,14 @@ final class ViolationPicture {
      * What one picture shows: operations by invocation, the faults of that time, and the nodes worth showing.
      *
      * @param culprit the index of the read that the violation turns on; -1 when it turns on none
+     * @param groups the group of each operation by its index, which gives it its colour in the timeline and the charts too
      */
-    record Scene(List<Operation> operations, int culprit, List<FaultWindow> faults, List<NodeTrack> tracks) {
+    record Scene(
+            List<Operation> operations,
+            int culprit,
+            List<FaultWindow> faults,
+            List<NodeTrack> tracks,
+            Map<Integer, Integer> groups) {
         Scene {
             operations = List.copyOf(operations);
             faults = List.copyOf(faults);
@@ -210,7 +222,7 @@ final class ViolationPicture {
                     <g class="op {}{}" data-op="{}"><title>{}</title>
                     <path class="hit" d="M{} {}h{}v{}h-{}z"/>
                     <text class="op-label" x="{}" y="{}">{}</text>
-                    <rect x="{}" y="{}" width="{}" height="13" rx="{}"/>
+                    <rect x="{}" y="{}" width="{}" height="13" rx="{}" style="color:{}"/>
                     <text class="op-note" x="{}" y="{}">{}</text></g>
                     """,
                     open ? "open" : op.outcome() == Outcome.FAIL ? "fail" : OperationText.reads(op) ? "read" : "write",
@@ -229,6 +241,7 @@ final class ViolationPicture {
                     number(y + 22),
                     number(Math.max(3, to - from)),
                     open ? 0 : 3,
+                    colour(groups.getOrDefault(op.index(), 0)),
                     number(from),
                     number(y + 49),
                     note(op)));
@@ -236,8 +249,13 @@ final class ViolationPicture {
         return bars;
     }
 
+    /** As {@code kindCss} in {@code common.js}. */
+    private static String colour(int group) {
+        return "var(--kind-" + group + ", hsl(" + Math.round(group * 137.5 % 360) + " 60% 50%))";
+    }
+
     private String label(Operation op) {
-        return TransactionSteps.label(op, violation, VALUE_LENGTH);
+        return TransactionSteps.label(excerpts.in(op), violation, VALUE_LENGTH);
     }
 
     private boolean isCulprit(Operation op) {
@@ -250,8 +268,12 @@ final class ViolationPicture {
             parts.add("key " + Formats.key(op.key()));
         }
         String role = violation.roleOf(op.index()).text();
-        // "writes x" under "write x" says nothing.
-        if (!role.isEmpty() && !role.equals(label(op).replaceFirst("^write ", "writes "))) {
+        // The label has the value already.
+        String repeated = op.f().equals(Operation.WRITE) || op.f().equals(Operation.CAS)
+                ? "writes " + Phrases.value(op.argument())
+                : "";
+        role = role.startsWith(repeated) ? role.substring(repeated.length()).strip() : role;
+        if (!role.isEmpty()) {
             parts.add(Formats.visible(role, 60));
         }
         if (op.node() != null) {

@@ -2,6 +2,7 @@ package dev.minos.report.internal.anomaly;
 
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
@@ -32,6 +33,7 @@ public final class WhySection {
     private static final int MAX_LISTED = 200;
 
     private final Run run;
+    private final Map<Integer, Integer> groups = new HashMap<>();
     private final Map<Integer, Operation> operations;
 
     public WhySection(Run run) {
@@ -49,16 +51,21 @@ public final class WhySection {
                 .toList();
     }
 
-    /** The operations that any drawn violation names, by the index of their invocation. */
+    /** The operations that any drawn violation names, by the index of their invocation. Notes their groups. */
     private Map<Integer, Operation> find() {
         Set<Integer> wanted = new HashSet<>();
         run.verdicts().forEach(mode -> drawn(mode).forEach(violation -> wanted.addAll(violation.operations())));
         Map<Integer, Operation> found = new HashMap<>();
+        if (wanted.isEmpty()) {
+            return found;
+        }
         History history = run.history();
+        OperationGroups all = run.directory() == null ? OperationGroups.byFunction(history) : OperationGroups.of(run);
         for (int i = 0; i < history.size() && found.size() < wanted.size(); i++) {
             int index = history.index(i);
             if (wanted.contains(index)) {
                 found.put(index, run.timing().shown(history.operation(i)));
+                groups.put(index, all.of(i));
             }
         }
         return found;
@@ -88,15 +95,9 @@ public final class WhySection {
                 : Markup.of("<section class=\"why\"><h3>Anomalies</h3>{}</section>", parts);
     }
 
-    /** The anomaly of a mode that is easiest to follow: the drawn one with the fewest operations. There must be one. */
-    public Markup simplest(ModeResult mode) {
-        return figure(
-                mode,
-                drawn(mode).stream()
-                        .min(Comparator.comparing(
-                                        (Violation one) -> one.operations().isEmpty())
-                                .thenComparingInt(one -> one.operations().size()))
-                        .orElseThrow());
+    /** The anomaly that the terminal draws too: a result lists its most telling one first. There must be one. */
+    public Markup mostTelling(ModeResult mode) {
+        return figure(mode, drawn(mode).get(0));
     }
 
     /** The faults and leaders around the first counterexample of a mode, after the number of its offending operation. */
@@ -196,6 +197,6 @@ public final class WhySection {
                 .toList();
         String title = (violation.name().isEmpty() ? "Violation" : Formats.visible(violation.name(), 60))
                 + (mode.mode().isEmpty() ? "" : " in " + Formats.visible(mode.mode(), 40));
-        return new ViolationFigure(run, violation, its).markup(title);
+        return new ViolationFigure(run, violation, its, groups).markup(title);
     }
 }

@@ -1,5 +1,7 @@
 package dev.minos.report.internal.history;
 
+import dev.minos.checker.measure.ModeConsistency;
+import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.history.History;
 import dev.minos.report.internal.anomaly.ViolationFigure;
 import dev.minos.report.internal.anomaly.WhySection;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One history on the page. It shows only what the file contains: no faults or nodes, and times only if it has them. */
 final class HistorySection {
@@ -101,7 +104,12 @@ final class HistorySection {
     }
 
     Markup timeline(int roomBytes) {
-        return new TimelineSection(run, groups, checked.witnesses()).markup(roomBytes);
+        // Only the check knows whether the history is one of registers, and how it is to be read.
+        List<ReadStaleness> staleness = run.verdicts().stream()
+                .flatMap(mode -> Stream.ofNullable(mode.measures()))
+                .map(ModeConsistency::staleness)
+                .toList();
+        return new TimelineSection(run, groups, checked.witnesses(), staleness).markup(roomBytes);
     }
 
     Markup withCharts(Markup timeline) {

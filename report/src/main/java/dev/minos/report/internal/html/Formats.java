@@ -1,5 +1,7 @@
 package dev.minos.report.internal.html;
 
+import dev.minos.checker.internal.text.Excerpts;
+import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.RunVerdict;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers, times and stored values as people read them. */
@@ -26,6 +29,9 @@ public final class Formats {
         if (value == null) {
             return "nothing";
         }
+        if (value instanceof Excerpts.Excerpt excerpt) {
+            return visible(excerpt.text(), excerpt.text().length());
+        }
         int size =
                 value instanceof Collection<?> all ? all.size() : value instanceof Map<?, ?> all ? all.size() : limit;
         if (size < limit && Values.text(value).length() <= limit) {
@@ -41,6 +47,11 @@ public final class Formats {
             return visible(String.valueOf(entry.getKey()), limit) + ": " + element(entry.getValue(), limit);
         }
         return value instanceof String text ? '"' + visible(text, limit) + '"' : visible(value.toString(), limit);
+    }
+
+    /** Where the values of these operations differ, if {@code limit} characters would not show it. */
+    public static Excerpts excerpts(Stream<Operation> operations, int limit) {
+        return Excerpts.among(operations, limit, "…");
     }
 
     private static String elements(String open, Collection<?> elements, String close, int limit) {

@@ -96,11 +96,12 @@ public final class Summary {
         return Markup.when(
                 !RunOverview.modes(compared).isEmpty(),
                 Markup.of(
-                        "<section id=\"read_modes\"><h2>{} compared{}{}</h2>{}</section>",
+                        "<section id=\"read_modes\"><h2>{} compared{}{}</h2>{}{}</section>",
                         areLevels ? "Isolation levels" : "Read modes",
                         runs.size() == 1 ? "" : " across " + Formats.count(compared.size(), "scenario"),
                         compared.size() < runs.size() ? " of registers" : "",
-                        new ModeComparison(compared).markup()));
+                        new ModeComparison(compared).markup(),
+                        new AgeChart(compared).markup()));
     }
 
     private List<RunOverview> losses() {

@@ -60,6 +60,6 @@ public final class TopCounterexample {
                 mode.subject().linearizability() ? " reads" : "",
                 run.anchor(),
                 Formats.visible(run.info().scenario(), 60),
-                new WhySection(run).simplest(mode));
+                new WhySection(run).mostTelling(mode));
     }
 }

@@ -11,8 +11,11 @@ import dev.minos.report.internal.data.Series;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.status.NodeSpan;
 import dev.minos.scenario.internal.status.NodeTrack;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +50,10 @@ public final class ChartData {
     private final Availability availability;
 
     private record Node(String name, List<List<Object>> spans, List<List<Object>> commits) {}
+
+    /** @param boundMillis null for a mode without a staleness bound */
+    private record ReadMode(
+            int kind, String summary, @Nullable Double boundMillis, String bound) {}
 
     private record Links(double slice, List<Lane> lanes) {}
 
@@ -133,6 +140,12 @@ public final class ChartData {
         json.put("p99", curves((kind, slice) -> latency(series.p99[kind][slice])));
         json.put("stale", stale());
         json.put(
+                "readModes",
+                staleness.stream()
+                        .filter(reads -> reads.mode() != null && kinds.names().contains(reads.mode()))
+                        .map(this::readMode)
+                        .toList());
+        json.put(
                 "faults",
                 run.faults().stream()
                         .filter(FaultWindow::inForce)
@@ -170,9 +183,10 @@ public final class ChartData {
         for (ReadStaleness reads : staleness) {
             int kind = kinds.names().indexOf(String.valueOf(reads.mode()));
             int every = Math.max(1, reads.stale() / STALE_SHOWN);
+            int worst = reads.worst();
             int seen = 0;
             for (int read = 0; read < reads.size() && kind >= 0; read++) {
-                boolean shown = reads.versionsMissed(read) > 0 && seen++ % every == 0;
+                boolean shown = reads.versionsMissed(read) > 0 && (seen++ % every == 0 || read == worst);
                 if (shown && reads.invokedNanos(read) >= 0) {
                     Number age = number(Math.max(0.001, millis(reads.staleNanos(read))));
                     rows.add(Arrays.asList(seconds(reads.invokedNanos(read)), age, kind, reads.versionsMissed(read)));
@@ -180,6 +194,25 @@ public final class ChartData {
             }
         }
         return rows;
+    }
+
+    private ReadMode readMode(ReadStaleness reads) {
+        int kind = kinds.names().indexOf(reads.mode());
+        ModeResult result = run.judgement().mode(kinds.names().get(kind));
+        StalenessBound bound = result == null ? null : result.bound();
+        String summary = (reads.stale() == 0 ? "none" : Formats.count(reads.stale())) + " of "
+                + Formats.count(reads.size()) + " stale";
+        if (bound == null) {
+            return new ReadMode(kind, summary, null, reads.stale() == 0 ? "" : "no bound");
+        }
+        String status = bound.status() == StalenessBound.Status.HOLDS
+                ? ""
+                : " (" + bound.status().text() + ")";
+        return new ReadMode(
+                kind,
+                summary,
+                Math.max(0.001, millis(bound.limit().toNanos())),
+                "bound " + RunInfo.seconds(bound.limit()) + status);
     }
 
     private static List<Object> fault(FaultWindow fault) {

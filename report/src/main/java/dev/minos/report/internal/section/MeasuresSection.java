@@ -1,18 +1,19 @@
 package dev.minos.report.internal.section;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.internal.result.SessionCoverage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** How far each mode was from linearizable: what docs/design/measures.md explains, side by side. */
 public final class MeasuresSection {
-    private static final List<String> SESSIONS =
-            List.of("read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads");
     private static final List<String> LOSSES = List.of("lost", "resurrected", "failedButSeen");
 
     private static final List<Markup> TIME_HEADINGS = List.of(
@@ -61,7 +62,8 @@ public final class MeasuresSection {
                 <div class="scroll" tabindex="0" role="group" aria-label="Consistency by read mode"><table>
                 <thead><tr><th scope="col">mode</th>{}{}</tr></thead>
                 <tbody>{}</tbody></table></div>
-                <p class="hint">Each row uses only the reads of its mode. Counts are lower bounds. Point at a heading for its
+                <p class="hint">Each row uses only the reads of its mode. Counts are lower bounds. A session guarantee is not tested
+                if no process reads and writes one key in a way that could violate it. Point at a heading for its
                 definition; <code>minos check --measure</code> lists the operations behind each number.</p></section>
                 """, timing.known() ? TIME_HEADINGS : List.of(), HEADINGS, rows);
     }
@@ -69,8 +71,13 @@ public final class MeasuresSection {
     private Markup row(ModeResult verdict) {
         JsonNode measures = run.measures(verdict);
         List<Markup> counts = new ArrayList<>();
-        for (String guarantee : SESSIONS) {
-            counts.add(count(measures.path("sessions").path(guarantee).path("violations")));
+        Set<Guarantee> tested = SessionCoverage.tested(run.history(), verdict.mode());
+        for (Guarantee guarantee : Guarantee.values()) {
+            JsonNode count = measures.path("sessions")
+                    .path(guarantee.words().replace(' ', '-'))
+                    .path("violations");
+            boolean isTested = count.asLong() > 0 || tested.contains(guarantee);
+            counts.add(isTested ? count(count) : Markup.of("<td class=\"n\">not tested</td>"));
         }
         for (String loss : LOSSES) {
             counts.add(count(measures.path("losses").path(loss).path("count")));

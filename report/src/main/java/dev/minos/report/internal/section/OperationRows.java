@@ -1,5 +1,6 @@
 package dev.minos.report.internal.section;
 
+import dev.minos.checker.internal.text.Excerpts;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +30,14 @@ final class OperationRows {
     private final OperationGroups kinds;
     private final History history;
     private final Timing timing;
+    private final Excerpts excerpts;
     private final Map<String, Integer> keys = new LinkedHashMap<>();
     private final Map<String, Integer> nodes = new LinkedHashMap<>();
 
     record Rows(int total, List<List<@Nullable Object>> rows, List<String> keys, List<String> nodes) {}
 
-    private OperationRows(OperationGroups kinds, Timing timing) {
+    private OperationRows(OperationGroups kinds, Timing timing, Stream<Operation> shown) {
+        this.excerpts = Formats.excerpts(shown, Formats.VALUE_LENGTH);
         this.timing = timing;
         this.kinds = kinds;
         this.history = kinds.history();
@@ -43,7 +47,7 @@ final class OperationRows {
     static int bytesPerRow(OperationGroups kinds, Timing timing) {
         int n = kinds.history().size();
         int looked = Math.min(n, 400);
-        OperationRows rows = new OperationRows(kinds, timing);
+        OperationRows rows = new OperationRows(kinds, timing, Stream.empty());
         String sample = ChartData.text(IntStream.range(0, looked)
                 .mapToObj(k -> rows.row((int) ((long) k * n / looked), BOTH))
                 .toList());
@@ -51,7 +55,8 @@ final class OperationRows {
     }
 
     static Rows of(OperationGroups kinds, Timing timing, Selection selection) {
-        OperationRows rows = new OperationRows(kinds, timing);
+        OperationRows rows = new OperationRows(
+                kinds, timing, IntStream.of(selection.carried()).mapToObj(kinds.history()::operation));
         List<List<@Nullable Object>> all = new ArrayList<>();
         for (int i : selection.carried()) {
             all.add(rows.row(i, (selection.isDrawn(i) ? 1 : 0) + (selection.isWhole(i) ? 2 : 0)));
@@ -76,7 +81,7 @@ final class OperationRows {
                 op.index(),
                 ChartData.number(ended ? op.completed() - op.invoked() : -1),
                 op.process(),
-                OperationText.label(op),
+                OperationText.label(excerpts.in(op)),
                 number(keys, Formats.key(op.key())),
                 op.node() == null ? -1 : number(nodes, Formats.visible(op.node(), 20)),
                 flags);

@@ -61,7 +61,7 @@ public final class RunSection {
     }
 
     public Markup timeline(int roomBytes) throws IOException {
-        return new TimelineSection(run, kinds, Witnesses.of(run)).markup(roomBytes);
+        return new TimelineSection(run, kinds, Witnesses.of(run), staleness).markup(roomBytes);
     }
 
     /** For a page of this run only, whose top has the verdict and the comparison of read modes. */

@@ -1,11 +1,14 @@
 package dev.minos.report.internal.timeline;
 
+import dev.minos.checker.internal.text.Excerpts;
+import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.report.internal.anomaly.OperationText;
 import dev.minos.report.internal.anomaly.TransactionSteps;
+import dev.minos.report.internal.anomaly.WhySection;
 import dev.minos.report.internal.data.OperationGroups;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -40,6 +44,10 @@ public final class TimelineSection {
     /** For each anomaly, the roles of its operations by their index. */
     private final List<Map<Integer, String>> anomalies;
 
+    private final List<ReadStaleness> staleness;
+    /** The age of each stale read by its index; 0 if it is unknown. */
+    private final Map<Integer, Long> ageMicros = new HashMap<>();
+
     private final Map<@Nullable Object, String> keyNames = new HashMap<>();
     private final Map<String, Integer> nameUses = new HashMap<>();
 
@@ -49,7 +57,14 @@ public final class TimelineSection {
 
     private record Fault(long from, long to, String name) {}
 
-    public TimelineSection(Run run, OperationGroups kinds, List<Witnesses> witnesses) {
+    /** @param staleness of the modes for which it was measured */
+    public TimelineSection(Run run, OperationGroups kinds, List<Witnesses> witnesses, List<ReadStaleness> staleness) {
+        this.staleness = List.copyOf(staleness);
+        for (ReadStaleness reads : staleness) {
+            IntStream.range(0, reads.size())
+                    .filter(read -> reads.versionsMissed(read) > 0)
+                    .forEach(read -> ageMicros.put(reads.index(read), Math.max(0, reads.staleNanos(read) / 1000)));
+        }
         this.run = run;
         this.kinds = kinds;
         this.witnesses = List.copyOf(witnesses);
@@ -134,6 +149,12 @@ public final class TimelineSection {
         data.put("kinds", kinds.labels().stream().map(TimelineSection::text).toList());
         data.put("modes", run.verdicts().stream().map(mode -> mode(mode, whole)).toList());
         data.put("anomalies", anomalies);
+        data.put("marksStale", !staleness.isEmpty());
+        data.put(
+                "tolerated",
+                run.verdicts().stream()
+                        .filter(mode -> mode.verdict() == ModeResult.Word.VIOLATED)
+                        .allMatch(mode -> WhySection.status(run, mode).isTolerated()));
         data.put("clients", run.info().clients());
         data.put("realTime", history.hasRealTime());
         data.put(
@@ -178,6 +199,13 @@ public final class TimelineSection {
 
     /** An array for each field. Differences compress better than positions and times. */
     private Map<String, Object> columns(List<Integer> rows) {
+        Map<Integer, Excerpts> excerpts = rows.stream()
+                .collect(Collectors.groupingBy(
+                        history::key,
+                        Collectors.collectingAndThen(
+                                Collectors.toList(),
+                                ofKey -> Formats.excerpts(
+                                        ofKey.stream().map(history::operation), Formats.VALUE_LENGTH))));
         Map<String, Function<Integer, Object>> fields = new LinkedHashMap<>();
         fields.put("invoked", history::invoked);
         fields.put("indexShift", i -> history.index(i) - history.invoked(i));
@@ -193,7 +221,10 @@ public final class TimelineSection {
         fields.put(
                 "outcome",
                 i -> history.refused(i) ? "refused" : history.outcome(i).label());
-        fields.put("label", i -> label(history.operation(i)));
+        fields.put(
+                "label",
+                i -> label(Objects.requireNonNull(excerpts.get(history.key(i))).in(history.operation(i))));
+        fields.put("age", i -> ageMicros.getOrDefault(history.index(i), -1L));
         fields.put("mode", i -> text(history.mode(i)));
         fields.put("node", i -> text(history.node(i)));
         fields.put("error", i -> history.refused(i) ? "" : text(history.error(i)));

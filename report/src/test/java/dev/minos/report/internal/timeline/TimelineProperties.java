@@ -148,7 +148,7 @@ class TimelineProperties {
             modes.add(Judge.result(mode, subject, Expectation.ANY, check, Judge.size(check, 0, "", 0)));
         }
         Run run = Run.of("h", history, new RunVerdict(Conclusion.EXPECTED, Cause.NONE, "", modes, RunRecord.NONE));
-        return new TimelineSection(run, OperationGroups.byFunction(history), witnesses);
+        return new TimelineSection(run, OperationGroups.byFunction(history), witnesses, List.of());
     }
 
     private static JsonNode data(String html) throws IOException {
