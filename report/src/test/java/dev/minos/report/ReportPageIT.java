@@ -369,7 +369,8 @@ class ReportPageIT {
         browser.run("document.querySelectorAll('.charts .chart .u-over')[0].focus()");
         Object before = browser.run("return document.querySelectorAll('.charts .chart canvas')[0].toDataURL()");
         browser.driver.switchTo().activeElement().sendKeys("+");
-        assertNotEquals(before, browser.run("return document.querySelectorAll('.charts .chart canvas')[0].toDataURL()"));
+        assertNotEquals(
+                before, browser.run("return document.querySelectorAll('.charts .chart canvas')[0].toDataURL()"));
         browser.driver.switchTo().activeElement().sendKeys("0");
         assertEquals(List.of(), browser.complaints());
     }

@@ -98,7 +98,8 @@ final class CheckPicturesTest {
             assertTrue(labels.get(1).matches("write .*revision.*4712.*"), labels::toString);
             assertTrue(labels.get(2).matches("read .*revision.*4711.*"), labels::toString);
         }
-        assertTrue(out.toString().lines().anyMatch(line -> line.matches(".* writes .*revision.*4711.*")), out::toString);
+        assertTrue(
+                out.toString().lines().anyMatch(line -> line.matches(".* writes .*revision.*4711.*")), out::toString);
     }
 
     private static Object document(int revision, boolean isStructure) {
