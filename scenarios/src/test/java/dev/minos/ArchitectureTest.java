@@ -105,7 +105,7 @@ final class ArchitectureTest {
             "scenario.internal.status",
             // How a run failed, and what its store promises to survive.
             "scenario.internal.failure",
-            "scenario.internal.verdict.TracedClause",
+            "scenario.internal.verdict.Note",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
             // The search has no public API, and its page looks like a report.

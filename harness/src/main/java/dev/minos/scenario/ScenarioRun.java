@@ -7,53 +7,46 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.history.History;
 import dev.minos.scenario.internal.client.RunState;
-import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
-import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.Judge;
-import dev.minos.scenario.internal.result.Limits;
 import dev.minos.scenario.internal.result.MissedClients;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Companion;
+import dev.minos.scenario.internal.rule.FinishedRun;
+import dev.minos.scenario.internal.rule.RunRules;
 import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.scenario.internal.run.RunDisplays;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.scenario.internal.run.RunExecution;
 import dev.minos.scenario.internal.run.RunPart;
-import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.Traffic;
-import dev.minos.scenario.internal.verdict.TrafficCount;
-import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
-import dev.minos.system.internal.spi.MaelstromTasks;
 import dev.minos.system.internal.spi.Promises;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,14 +57,8 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioRun {
     private RunFacts facts;
     private final RunState state;
-    private RunConditions conditions = RunConditions.NONE;
-    private Liveness.@Nullable Rule liveness;
-    private @Nullable String latencyWarning;
     private @Nullable IOException unwritten;
     private DiskLimits disks = new DiskLimits(Map.of());
-    private Promises declared = Promises.DEFAULT;
-    private List<Liveness.KeyOutage> outages = List.of();
-    private String silentLinks = "";
     private Engine engine = Engine.AUTO;
 
     /** Makes the cluster that a scenario needs, not yet started. */
@@ -172,6 +159,7 @@ public final class ScenarioRun {
         List<ScenarioRun> runs = new ArrayList<>(List.of(this));
         companions.forEach(companion -> runs.add(new ScenarioRun(companion, this)));
         List<Observed> observed;
+        List<FinishedRun.Circumstances> circumstances = new ArrayList<>();
         Optional<ClusterLease> lease;
         try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), facts.directory())) {
             lease = ClusterLease.of(system);
@@ -188,17 +176,19 @@ public final class ScenarioRun {
                 observed = execution.observe(machine);
             }
             for (int i = 0; i < runs.size(); i++) {
-                runs.get(i).outages = execution.outages(i);
-                runs.get(i).describe(parts.get(i).system(), execution, observed.get(i));
+                circumstances.add(
+                        runs.get(i).describe(parts.get(i).system(), execution, observed.get(i), execution.outages(i)));
             }
         }
         state.enter("judging");
         companions.forEach(companion -> written(() -> companion.copyClusterFiles(facts.directory())));
         List<RunResult> results = new ArrayList<>();
         for (ScenarioRun run : runs) {
-            Observed own = observed.get(results.size());
-            RunResult result = run.conclude(own);
-            written(() -> AtomicFiles.write(run.facts.directory().verdict(), RunJson.verdict(result, own.crashes())));
+            RunVerdict verdict = run.judge(observed.get(results.size()), circumstances.get(results.size()));
+            RunResult result = run.result(verdict);
+            written(() -> AtomicFiles.write(
+                    run.facts.directory().verdict(),
+                    RunJson.verdict(result, verdict.recorded().notes())));
             results.add(result);
         }
         if (results.get(0).conclusion() == Conclusion.EXPECTED && lease.isEmpty()) {
@@ -209,10 +199,8 @@ public final class ScenarioRun {
 
     private RunPart prepare(SystemUnderTest system) throws IOException, CannotInjectException {
         facts = facts.on(system);
-        declared = Promises.of(system.capabilities(), Set.of());
-        liveness = Liveness.Rule.of(facts.scenario(), system);
         AtomicFiles.write(facts.directory().scenario(), ScenarioYaml.text(facts.scenario()));
-        if (!facts.setup().drawn()) {
+        if (facts.policy().refusesUnfitFaults()) {
             requireBearable(system.cluster());
         }
         RunJson.describe(facts, system, state.pace(), 0, 0, 0);
@@ -220,7 +208,8 @@ public final class ScenarioRun {
     }
 
     /** Notes the conditions of the run while its cluster still exists. */
-    private void describe(SystemUnderTest system, RunExecution execution, Observed observed) {
+    private FinishedRun.Circumstances describe(
+            SystemUnderTest system, RunExecution execution, Observed observed, List<Liveness.KeyOutage> outages) {
         List<String> earlier = ClusterLease.of(system).map(ClusterLease::earlier).orElse(List.of()).stream()
                 .map(Scenario::name)
                 .toList();
@@ -228,10 +217,9 @@ public final class ScenarioRun {
         Optional<FigureSource> source =
                 ForwardingSystem.find(system, FigureSource.class).filter(one -> earlier.isEmpty());
         History history = observed.history();
-        silentLinks = execution.silentLinks();
+
         disks = DiskLimits.of(system);
-        latencyWarning = source.map(FigureSource::latencyWarning).orElse(null);
-        conditions = new RunConditions(
+        RunConditions conditions = new RunConditions(
                 execution.saturation(),
                 earlier,
                 source.map(one -> one.figures(history)).orElse(Map.of()),
@@ -243,6 +231,13 @@ public final class ScenarioRun {
                 observed.begunNanos(),
                 observed.endNanos(),
                 facts.clock().getAsLong() / 1_000_000));
+        return new FinishedRun.Circumstances(
+                Liveness.Rule.of(facts.scenario(), system),
+                Promises.of(system.capabilities(), Set.of()),
+                conditions,
+                outages,
+                source.map(FigureSource::latencyWarning).orElse(null),
+                execution.silentLinks());
     }
 
     private final class Displays implements RunDisplays {
@@ -291,17 +286,32 @@ public final class ScenarioRun {
         }
     }
 
-    private RunResult conclude(Observed observed) throws IOException {
-        RunningTally tally = observed.tally();
-        RunVerdict verdict = tally == null ? ofHistory(observed) : ofTally(observed, tally);
+    /** The last remark depends on the outcome, and changes nothing. */
+    private RunVerdict judge(Observed observed, FinishedRun.Circumstances circumstances) throws IOException {
+        Scenario scenario = facts.scenario();
+        List<ModeResult> modes = modes(observed);
+        Traffic traffic = FinishedRun.traffic(scenario.workload(), observed);
+        FinishedRun run =
+                new FinishedRun(scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted());
+        RunVerdict verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
+        FormerAssembly.compare(run, verdict);
         String remark = verdict.conclusion() == Conclusion.EXPECTED
                 ? missedClients(observed)
                 : disks.remark(verdict.sentence());
-        if (!remark.isEmpty()) {
-            verdict = Verdicts.of(
-                    verdict.modes(),
-                    verdict.recorded().with(new Observations(List.of(), List.of(), List.of(), false, remark)));
-        }
+        return Verdicts.of(verdict.modes(), verdict.recorded().with(Notes.remark(remark)));
+    }
+
+    /** An endless run keeps no history in memory, so its modes have the results of the online check. */
+    private List<ModeResult> modes(Observed observed) {
+        RunningTally tally = observed.tally();
+        return tally == null
+                ? Judge.all(observed.history(), facts.scenario(), engine)
+                : observed.online().asModes(facts.scenario()).stream()
+                        .map(mode -> mode.unlessVacuous(tally.vacuity(mode.mode())))
+                        .toList();
+    }
+
+    private RunResult result(RunVerdict verdict) {
         RunRecord recorded = verdict.recorded();
         return new RunResult(
                 facts.scenario(),
@@ -315,7 +325,7 @@ public final class ScenarioRun {
                 Duration.ofNanos(facts.clock().getAsLong()),
                 recorded.lostWrites(),
                 recorded.unexplained(),
-                conditions,
+                recorded.conditions(),
                 verdict.cause(),
                 recorded.observations());
     }
@@ -328,107 +338,5 @@ public final class ScenarioRun {
                         List.copyOf(observed.voters()),
                         observed.history(),
                         observed.endNanos());
-    }
-
-    private RunVerdict ofHistory(Observed observed) {
-        Workload workload = facts.scenario().workload();
-        List<ModeResult> modes = Judge.all(observed.history(), facts.scenario(), engine);
-        Traffic traffic = TrafficCount.of(
-                        observed.history(), observed.voters(), observed.faults(), workload, observed.endNanos())
-                .until(observed.online().stop());
-        List<String> untested = WorkloadCheck.untested(workload.kind(), observed.history(), modes, traffic.windows());
-        List<Clause> detour = Stream.ofNullable(traffic.detour(observed.faults(), observed.linkBytes()))
-                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
-                .toList();
-        String remark = WorkloadCheck.remark(workload.kind(), observed.history());
-        Observations seen = observed.found()
-                .and(stalls(observed))
-                .and(new Observations(List.of(), List.of(), untested, state.interrupted(), remark))
-                .and(Observations.of(List.of(), detour));
-        RunRecord recorded = withPromises(observed, modes, recorded(observed, traffic, seen.and(limits(modes, seen))));
-        return Verdicts.of(modes, recorded);
-    }
-
-    private RunRecord withPromises(Observed observed, List<ModeResult> modes, RunRecord recorded) {
-        return recorded.with(
-                new BeyondPromise(facts.scenario(), declared, observed.voters().size()).decide(modes, recorded));
-    }
-
-    /** The figures of a run that was cut short are not judged. */
-    private Observations limits(List<ModeResult> modes, Observations seen) {
-        WorkloadKind kind = facts.scenario().workload().kind();
-        String limits = kind.settings().get(Limits.SETTING);
-        return limits == null
-                        || !kind.word().equals(MaelstromTasks.WORKLOAD)
-                        || seen.interrupted()
-                        || !seen.storeFailures().isEmpty()
-                ? Observations.NONE
-                : Limits.parse(limits).judge(Figures.of(modes, conditions.figures()), latencyWarning);
-    }
-
-    /** An endless run keeps no history in memory: its modes have the results of the online check. */
-    private RunVerdict ofTally(Observed observed, RunningTally tally) {
-        List<ModeResult> modes = observed.online().asModes(facts.scenario()).stream()
-                .map(mode -> mode.unlessVacuous(tally.vacuity(mode.mode())))
-                .toList();
-        Observations found = observed.found();
-        // A signal is its normal end, and may keep faults from being healed.
-        List<String> testbedFailures = state.interrupted() ? List.of() : found.testbedFailures();
-        Observations seen = new Observations(
-                found.storeFailures(),
-                testbedFailures,
-                found.untested(),
-                false,
-                tally.text() + ".",
-                found.reasons(),
-                found.checks());
-        Traffic traffic = tally.traffic().until(observed.online().stop());
-        seen = seen.and(Objects.requireNonNull(liveness).listed(tally.stalls()));
-        // The online check does not tell a lost value from an invented one, so no promise is cited for either.
-        return Verdicts.of(modes, withPromises(observed, List.of(), recorded(observed, traffic, seen)));
-    }
-
-    private RunRecord recorded(Observed observed, Traffic traffic, Observations seen) {
-        OnlineResult.Stop stop = observed.online().stop();
-        String stopped = stop == null
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        "The run was stopped after %.1f s, at a violation in %s reads.",
-                        (stop.nanos() - observed.begunNanos()) / 1e9,
-                        stop.mode());
-        boolean failsOver = Objects.requireNonNull(liveness)
-                .promises()
-                .servesWithAnyMajority(observed.voters().size());
-        return new RunRecord(
-                seen.and(Observations.of(List.of(), traffic.gaps(facts.scenario(), failsOver)))
-                        .and(observed.machine().during(observed.begunNanos(), observed.endNanos()))
-                        .and(new Observations(List.of(), List.of(), List.of(), false, stopped))
-                        .and(silence(observed, seen)),
-                observed.lostWrites(),
-                observed.online(),
-                traffic.whole().values().stream()
-                        .mapToLong(Window.Counts::invocations)
-                        .sum(),
-                traffic.windows(),
-                observed.unexplained(),
-                conditions,
-                observed.crashes());
-    }
-
-    /** Links also fall silent in a healthy cluster, after a failover, so they are named only where they may be the cause. */
-    private Observations silence(Observed observed, Observations seen) {
-        Set<Clause.Kind> symptoms = Set.of(Clause.Kind.DIVERGED, Clause.Kind.NO_RECOVERY, Clause.Kind.STALL);
-        boolean matters = !observed.lostWrites().isEmpty()
-                || seen.reasons().stream().map(Clause::kind).anyMatch(symptoms::contains);
-        return new Observations(List.of(), List.of(), List.of(), false, matters ? silentLinks : "");
-    }
-
-    /** Times in which the cluster should have gone on and did not. */
-    private Observations stalls(Observed observed) {
-        if (liveness == null || observed.begunNanos() == 0 || (state.interrupted() && liveness.isAsserted())) {
-            return Checks.listed(Checks.LIVENESS, Observations.NONE, "the run was interrupted");
-        }
-        return liveness.listed(Liveness.of(observed, facts.scenario().workload(), liveness, outages));
     }
 }

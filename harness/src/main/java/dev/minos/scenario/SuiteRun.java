@@ -7,6 +7,7 @@ import dev.minos.scenario.internal.output.JUnitXml;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.ReusePolicy;
 import dev.minos.scenario.internal.reuse.SharedCluster;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,7 +203,7 @@ public final class SuiteRun {
     private RunResult skipped(Scenario scenario, RunDirectory own, String obstacle) {
         String sentence = "Skipped: its faults cannot be injected: " + obstacle + ".";
         RunResult skipped = result(scenario, own.path(), Conclusion.UNKNOWN, sentence);
-        write(own.verdict(), RunJson.verdict(skipped, List.of()));
+        write(own.verdict(), RunJson.verdict(skipped, Notes.of(skipped.observations())));
         return skipped;
     }
 
@@ -242,7 +243,7 @@ public final class SuiteRun {
             }
             String why = e instanceof IOException ? Reason.of(e) : "The testbed failed: " + e;
             RunResult failed = result(scenario, own.path(), Conclusion.FAILED, why);
-            write(own.verdict(), RunJson.verdict(failed, List.of()));
+            write(own.verdict(), RunJson.verdict(failed, Notes.of(failed.observations())));
             return failed;
         } finally {
             current = null;

@@ -12,6 +12,7 @@ import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -59,16 +60,7 @@ final class ReadModeRolesTest {
 
         List<ModeResult> modes = Judge.all(History.builder().build(), SCENARIO);
         RunVerdict said = Verdicts.of(
-                modes,
-                new RunRecord(
-                        Observations.NONE,
-                        lost,
-                        OnlineResult.NONE,
-                        0,
-                        List.of(),
-                        List.of(),
-                        RunConditions.NONE,
-                        List.of()));
+                modes, new RunRecord(Notes.NONE, lost, OnlineResult.NONE, 0, List.of(), List.of(), RunConditions.NONE));
 
         assertEquals(Cause.LOST_WRITES, said.cause());
     }

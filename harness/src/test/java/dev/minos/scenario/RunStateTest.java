@@ -38,7 +38,7 @@ final class RunStateTest {
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());
         state.stopClients();
         state.completed(Workload.WRITE, Reply.ok(null, 1, "n1"), 1);
-        assertEquals(List.of(), tally.stalls().storeFailures());
+        assertEquals(List.of(), tally.stalls().observations().storeFailures());
         assertTrue(tally.text().startsWith("0 operations"), tally::text);
     }
 

@@ -11,6 +11,9 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.rule.FinishedRuns;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Traffic;
 import java.time.Duration;
 import java.util.List;
@@ -222,9 +225,9 @@ final class VerdictsTest {
         List<Clause> gap =
                 List.of(Clause.Kind.IDLE_DURING_FAULTS.saying("only stale reads succeeded while faults were active"));
 
-        assertEquals(List.of(), traffic.gaps(planned(true, "0s +3s pause n1"), true));
-        assertEquals(gap, traffic.gaps(planned(true, "0s +1s until 5 writes within 3s: pause n1"), true));
-        assertEquals(gap, traffic.gaps(planned(false, "0s +3s pause n1"), true));
+        assertEquals(List.of(), gaps(traffic, planned(true, "0s +3s pause n1")));
+        assertEquals(gap, gaps(traffic, planned(true, "0s +1s until 5 writes within 3s: pause n1")));
+        assertEquals(gap, gaps(traffic, planned(false, "0s +3s pause n1")));
     }
 
     @Test
@@ -235,9 +238,9 @@ final class VerdictsTest {
         List<Clause> gap = List.of(Clause.Kind.IDLE_DURING_FAULTS.saying(
                 "while faults were active, no client attempted a consistent read"));
 
-        assertEquals(List.of(), traffic(instant).gaps(planned(true, "0s +1ms kill n1"), true));
-        assertEquals(gap, traffic(instant).gaps(planned(false, "0s +1ms kill n1"), true));
-        assertEquals(gap, traffic(window(onlyWrites)).gaps(planned(true, "0s +3s pause n1"), true));
+        assertEquals(List.of(), gaps(traffic(instant), planned(true, "0s +1ms kill n1")));
+        assertEquals(gap, gaps(traffic(instant), planned(false, "0s +1ms kill n1")));
+        assertEquals(gap, gaps(traffic(window(onlyWrites)), planned(true, "0s +3s pause n1")));
     }
 
     @Test
@@ -316,7 +319,7 @@ final class VerdictsTest {
                         "Linearizability violation in consistent reads: A read was stale. The run was stopped."),
                 said(Verdicts.of(
                         List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.VIOLATED)),
-                        RunRecord.NONE.with(stopped))));
+                        RunRecord.NONE.with(Notes.of(stopped)))));
     }
 
     private static RunVerdict verdict(
@@ -324,13 +327,17 @@ final class VerdictsTest {
         return Verdicts.of(
                 modes,
                 RunRecord.NONE
-                        .with(seen)
-                        .with(Observations.of(List.of(), traffic.gaps(scenario, true)))
-                        .with(new Observations(List.of(), List.of(), List.of(), interrupted, "")));
+                        .with(Notes.of(seen))
+                        .with(Notes.of(Observations.of(List.of(), gaps(traffic, scenario))))
+                        .with(interrupted ? Notes.of(Effect.INTERRUPTED.of("")) : Notes.NONE));
+    }
+
+    private static List<Clause> gaps(Traffic traffic, Scenario scenario) {
+        return FinishedRuns.of(scenario, traffic).judged().observations().untestedReasons();
     }
 
     private static RunRecord recorded(LostWrites lost, OnlineResult online) {
-        return new RunRecord(Observations.NONE, lost, online, 0, List.of(), List.of(), RunConditions.NONE, List.of());
+        return new RunRecord(Notes.NONE, lost, online, 0, List.of(), List.of(), RunConditions.NONE);
     }
 
     private static List<Object> said(RunVerdict verdict) {

@@ -9,6 +9,8 @@ import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +51,7 @@ class WarningsTest {
     }
 
     private static RunRecord failing(String failure) {
-        return RunRecord.NONE.with(new Observations(List.of(failure), List.of(), List.of(), false, ""));
+        return RunRecord.NONE.with(Notes.of(Effect.STORE_FAILED.of(failure)));
     }
 
     private static ModeResult violated(String mode) {

@@ -8,6 +8,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
+import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
@@ -62,8 +63,8 @@ public abstract class ClientContext implements WorkloadRun {
     private volatile long disturbedNanos = -1;
     private volatile long wroteNanos;
 
-    /** Null unless the run is an episode. */
-    private volatile @Nullable Predicate<String> isDown;
+    private volatile RunPolicy policy = RunPolicy.WRITTEN;
+    private volatile Predicate<String> isDown = node -> false;
 
     /** @param writeOnceInterval {@link WriteOnceKeys#NEVER} unless the run searches for lost writes */
     protected ClientContext(
@@ -133,23 +134,20 @@ public abstract class ClientContext implements WorkloadRun {
         return modes.isEmpty() ? List.of(workload.strongestMode()) : modes;
     }
 
-    /**
-     * Makes the clients back off during outages, and reread write-once keys between faults. Other runs keep
-     * to the traffic of their scenario, on which their availability figures rest.
-     */
-    public void runAsEpisode(Predicate<String> isNodeDown) {
+    /** To be called before the clients start. */
+    public void follow(RunPolicy other, Predicate<String> isNodeDown) {
+        policy = other;
         isDown = isNodeDown;
     }
 
-    public boolean isEpisode() {
-        return isDown != null;
+    public RunPolicy policy() {
+        return policy;
     }
 
     boolean backsOffFrom(String node) {
-        Predicate<String> known = isDown;
         boolean isLongOutage =
                 disturbedNanos >= 0 && otherReads.now() - Math.max(wroteNanos, disturbedNanos) > LONG_OUTAGE.toNanos();
-        return known != null && (isLongOutage || known.test(node));
+        return policy.adaptsTraffic() && (isLongOutage || isDown.test(node));
     }
 
     /** What the nodes do until this is called shows how the healthy cluster behaves. */

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.data;
 
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.EventStream;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -28,12 +29,12 @@ public final class PaddedValues extends ForwardingSystem {
     /**
      * A started system as the clients of the scenario see it.
      *
-     * @throws IOException if the store does not take the scenario's values. A search has found its limits already
+     * @throws IOException if the store does not take the scenario's values
      */
     public static SystemUnderTest of(SystemUnderTest system, Scenario scenario)
             throws IOException, InterruptedException {
         ValueSize size = scenario.workload().kind().valueSize();
-        if (size.pads() && !scenario.generated()) {
+        if (size.pads() && RunPolicy.of(scenario).triesValueSize()) {
             ValueLimits.require(system, scenario.workload());
         }
         return size.pads() ? new PaddedValues(system, size) : system;

@@ -4,12 +4,14 @@ import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.verdict.AnomalyKind;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ import java.util.Set;
  */
 public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
     /** The decision as a part of the verdict: a remark for users, and a clause for {@link #excuses}. */
-    public Observations decide(List<ModeResult> modes, RunRecord run) {
+    public Notes decide(List<ModeResult> modes, RunRecord run) {
         List<Anomaly> anomalies = modes.stream()
                 .filter(mode -> !mode.met())
                 .flatMap(mode -> mode.anomalies().stream())
@@ -45,11 +47,11 @@ public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
         }
         String remark =
                 told.isEmpty() ? "" : "These faults are beyond the promise: " + String.join(", and ", told) + ".";
-        List<Clause> excuses = hazards(Promises.of(declared.restrictions(), scenario.holdTo()), run).stream()
+        List<Note> excuses = hazards(Promises.of(declared.restrictions(), scenario.holdTo()), run).stream()
                 .filter(hazards::contains)
-                .map(hazard -> Clause.Kind.BEYOND_PROMISE.saying(hazard.disclaimer()))
+                .map(hazard -> Effect.FACT.of(Clause.Kind.BEYOND_PROMISE.saying(hazard.disclaimer())))
                 .toList();
-        return new Observations(List.of(), List.of(), List.of(), false, remark, excuses);
+        return Notes.remark(remark).and(new Notes(excuses));
     }
 
     /** Whether the failure may follow from a loss that the verdict records as beyond the promise. */
@@ -83,6 +85,6 @@ public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
     }
 
     private static boolean hasFailed(RunRecord run, Clause.Kind kind) {
-        return run.observations().storeFailureReasons().stream().anyMatch(reason -> reason.kind() == kind);
+        return run.failures().stream().anyMatch(reason -> reason.kind() == kind);
     }
 }

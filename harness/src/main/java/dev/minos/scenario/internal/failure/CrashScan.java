@@ -8,7 +8,8 @@ import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.process.ProcessGroup;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.status.LogTemplates;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.internal.crash.CrashReport;
@@ -31,10 +32,9 @@ import java.util.stream.Collectors;
 
 /** Finds every different crash in the nodes' logs, and has {@link ExitRule} judge it. Belongs to one thread at a time. */
 public final class CrashScan {
-    private static final String UNREAD = "a log reports more crashes than were read";
 
     /** The key of the failure that stands for the crashes beyond the limits. Nothing is known of them. */
-    public static final String UNREAD_KEY = StoreFailures.other(UNREAD).key();
+    public static final String UNREAD_KEY = Note.OTHER_FAILURE + "a log reports more crashes than were read";
 
     private static final int SHOWN = 200;
     private static final int MOST_OF_A_NODE = 20;
@@ -94,8 +94,8 @@ public final class CrashScan {
     }
 
     /** A reason for each different crash that only the log of a node shows, in the order of the names. */
-    public Map<Place, TracedClause> crashes(List<String> names) throws IOException {
-        Map<Place, TracedClause> reasons = new LinkedHashMap<>();
+    public Map<Place, Note> crashes(List<String> names) throws IOException {
+        Map<Place, Note> reasons = new LinkedHashMap<>();
         for (String node : rules.crashes().isEmpty() ? List.<String>of() : names) {
             addLogged(node, reasons);
             addDoubtfulExits(node, reasons);
@@ -104,9 +104,9 @@ public final class CrashScan {
     }
 
     /** Describes the exits with this code that are crashes. A node that crashes during a stop is started again. */
-    public List<TracedClause> ended(String node, int code) throws IOException {
+    public List<Note> ended(String node, int code) throws IOException {
         List<ProcessEvent> all = events.apply(node);
-        List<TracedClause> clauses = new ArrayList<>();
+        List<Note> clauses = new ArrayList<>();
         for (Map.Entry<ProcessEvent, Judgement> exit : ExitRule.ofExits(all).entrySet()) {
             if (exit.getKey().number() == code && exit.getValue().isCrash()) {
                 clauses.add(exit(node, code, all, all.indexOf(exit.getKey())));
@@ -115,7 +115,7 @@ public final class CrashScan {
         return clauses.isEmpty() ? List.of(exit(node, code, all, all.size())) : clauses;
     }
 
-    private TracedClause exit(String node, int code, List<ProcessEvent> all, int index) throws IOException {
+    private Note exit(String node, int code, List<ProcessEvent> all, int index) throws IOException {
         NodeOutput log = log(node);
         String last = all.stream()
                 .skip(index)
@@ -125,7 +125,7 @@ public final class CrashScan {
                 .orElseGet(log::lastWords);
         ProcessCrashes process = ProcessCrashes.atEnd(log, rules, all, index);
         CrashReport report = process.reader().ofExit(code);
-        // A clause is looked up by its sentence, so two exits with one code must differ in it.
+
         long ordinal = 1
                 + all.stream()
                         .limit(index < all.size() ? index : 0)
@@ -142,7 +142,7 @@ public final class CrashScan {
         return process.describing(new Clause(kind, sentence, node, code, LogLine.cut(last, LogLine.KEPT)), report);
     }
 
-    private void addLogged(String node, Map<Place, TracedClause> reasons) throws IOException {
+    private void addLogged(String node, Map<Place, Note> reasons) throws IOException {
         CrashLines lines = followed.computeIfAbsent(node, name -> new CrashLines(skipped.getOrDefault(name, 0L)));
         Map<String, List<Occurrence>> byKey = new LinkedHashMap<>();
         while (true) {
@@ -168,7 +168,8 @@ public final class CrashScan {
                 .forEach(same -> reasons.put(
                         new Line(node, same.get(0).line.number()), same.get(0).clause(node, same.size())));
         if (lines.isFull() || byKey.size() > MOST_OF_A_NODE) {
-            reasons.put(new Line(node, 0), new TracedClause(Clause.Kind.OTHER.saying(UNREAD + ": that of " + node)));
+            Note unread = Effect.STORE_FAILED.of("a log reports more crashes than were read: that of " + node);
+            reasons.put(new Line(node, 0), unread.withSymptom(UNREAD_KEY));
         }
     }
 
@@ -185,7 +186,7 @@ public final class CrashScan {
 
     /** @param line its first line that nothing excuses */
     private record Occurrence(ProcessCrashes process, CrashReport report, LogLine line) {
-        TracedClause clause(String node, int count) {
+        Note clause(String node, int count) {
             String sentence = "the log of " + node + " reports a crash, line " + line.number() + ": "
                     + quoted(report.message().isEmpty() ? line.plain() : report.message())
                     + (count == 1 ? "" : " (and " + (count - 1) + " more such lines)");
@@ -207,7 +208,7 @@ public final class CrashScan {
     }
 
     /** Adds the exits that look requested or excused, but follow an uncaught exception or words of another failure. */
-    private void addDoubtfulExits(String node, Map<Place, TracedClause> reasons) throws IOException {
+    private void addDoubtfulExits(String node, Map<Place, Note> reasons) throws IOException {
         List<ProcessEvent> all = events.apply(node);
         for (Map.Entry<ProcessEvent, Judgement> entry : ExitRule.ofExits(all).entrySet()) {
             ProcessEvent exit = entry.getKey();

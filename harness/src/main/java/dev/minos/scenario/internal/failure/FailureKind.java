@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.AnomalyKind;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public record FailureKind(
             new FailureKind(Category.LOST_WRITES, "lost-writes", "acknowledged writes are lost", null);
 
     private static final String ORDER = "/order";
-    private static final String STALE = ORDER + "/stale-read";
+    private static final String STALE = Note.STALE_READ;
     private static final String UNDECIDED = ORDER + "/other";
 
     private static final List<ReadMode.Role> STRONGEST_FIRST =
@@ -168,16 +169,19 @@ public record FailureKind(
             kinds.add(LOST_WRITES);
         }
         kinds.addAll(anomalies(run, verdict, Set.of(Expectation.LINEARIZABLE, Expectation.KEPT)));
-        List<Clause> failures = new ArrayList<>();
-        for (Clause failure : verdict.recorded().observations().storeFailureReasons()) {
-            StaleValues.modeOf(failure)
-                    .ifPresentOrElse(mode -> kinds.add(staleRead(mode, LOST_WRITES.key)), () -> failures.add(failure));
+        List<Note> failures = new ArrayList<>();
+        for (Note failure : verdict.recorded().failures()) {
+            String symptom = failure.symptom();
+            if (failure.kind() == Clause.Kind.CHANGED_KEY && symptom.endsWith(STALE)) {
+                kinds.add(staleRead(symptom.substring(0, symptom.length() - STALE.length()), LOST_WRITES.key));
+            } else {
+                failures.add(failure);
+            }
         }
         if (failures.isEmpty() && kinds.isEmpty()) {
             failures.addAll(EarlierReleases.failures(verdict.sentence()));
         }
-        kinds.addAll(StoreFailures.kinds(
-                failures.stream().map(verdict.recorded()::traced).toList(), run.nodes()));
+        kinds.addAll(StoreFailures.kinds(failures, run.nodes()));
         return kinds.isEmpty()
                 ? List.of(StoreFailures.other(verdict.sentence()))
                 : kinds.stream().distinct().toList();

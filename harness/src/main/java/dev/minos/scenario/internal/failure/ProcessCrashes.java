@@ -3,7 +3,8 @@ package dev.minos.scenario.internal.failure;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.status.LogTemplates;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.internal.crash.CrashReader;
@@ -60,8 +61,8 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
     }
 
     /** The clause with the symptom and the trace of the report. */
-    TracedClause describing(Clause clause, CrashReport report) {
-        return new TracedClause(clause, key(report), trace(report));
+    Note describing(Clause clause, CrashReport report) {
+        return Effect.STORE_FAILED.of(clause).withSymptom(key(report)).withTrace(trace(report));
     }
 
     static String key(CrashReport report) {

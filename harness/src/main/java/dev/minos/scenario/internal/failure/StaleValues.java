@@ -3,36 +3,17 @@ package dev.minos.scenario.internal.failure;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.verdict.LossProof;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tells a stale read from a loss. Both return an old value, but after a stale read the newer value is read again. */
-public final class StaleValues {
-    private static final String OF_EARLIER_KEY = "a key of an earlier episode was stale in %s reads: ";
-    private static final Pattern MODE = Pattern.compile("^" + OF_EARLIER_KEY.formatted("(.+?)"));
-
+final class StaleValues {
     private StaleValues() {}
-
-    /** Returns the start of a clause of the kind {@link Clause.Kind#CHANGED_KEY} that shows no loss. */
-    public static String ofEarlierKey(String mode) {
-        return OF_EARLIER_KEY.formatted(mode);
-    }
-
-    /** Returns the mode of such a clause; empty for any other. */
-    static Optional<String> modeOf(Clause clause) {
-        return MODE.matcher(clause.sentence())
-                .results()
-                .map(match -> match.group(1))
-                .findFirst();
-    }
 
     /** Returns whether a read of a register in this mode missed an acknowledged write that a later one returned. */
     static boolean areIn(History history, String mode) {

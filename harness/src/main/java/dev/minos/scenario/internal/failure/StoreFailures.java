@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.failure;
 
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.failure.FailureKind.Category;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.LogRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,18 +25,18 @@ public final class StoreFailures {
     private StoreFailures() {}
 
     /** Every different failure, except those that follow from a node's exit or from a cluster that does not recover. */
-    public static List<FailureKind> kinds(List<TracedClause> failures, Path nodes) {
-        Map<String, List<TracedClause>> crashes = new HashMap<>();
+    public static List<FailureKind> kinds(List<Note> failures, Path nodes) {
+        Map<String, List<Note>> crashes = new HashMap<>();
         List<FailureKind> kinds = new ArrayList<>();
-        for (TracedClause failure : failures) {
-            if (failure.clause().kind() == Clause.Kind.CRASH_LINE
-                    || failure.clause().kind() == Clause.Kind.EXIT
-                    || !failure.symptom().isEmpty()) {
-                TracedClause crash = withLog(failure, nodes);
+        for (Note failure : failures) {
+            if (failure.kind() == Clause.Kind.CRASH_LINE
+                    || failure.kind() == Clause.Kind.EXIT
+                    || CrashKey.of(failure.symptom()).isPresent()) {
+                Note crash = withLog(failure, nodes);
                 String key = crash.symptom().isEmpty() ? ReleasedKeys.of(crash.clause()) : crash.symptom();
                 crashes.computeIfAbsent(key, none -> new ArrayList<>()).add(crash);
             } else {
-                kinds.add(kind(failure.clause()));
+                kinds.add(kind(failure));
             }
         }
         crashes.forEach((key, occurrences) -> kinds.add(crash(key, occurrences)));
@@ -52,7 +52,7 @@ public final class StoreFailures {
     }
 
     /** A system that reports an exit itself does not read the log. */
-    private static TracedClause withLog(TracedClause failure, Path nodes) {
+    private static Note withLog(Note failure, Path nodes) {
         Clause crash = failure.clause();
         if (!crash.logged().isEmpty() || !Files.isDirectory(nodes.resolve(crash.node()))) {
             return failure;
@@ -67,9 +67,9 @@ public final class StoreFailures {
         }
     }
 
-    private static FailureKind crash(String key, List<TracedClause> occurrences) {
-        TracedClause first = occurrences.get(0);
-        List<Clause> clauses = occurrences.stream().map(TracedClause::clause).toList();
+    private static FailureKind crash(String key, List<Note> occurrences) {
+        Note first = occurrences.get(0);
+        List<Clause> clauses = occurrences.stream().map(Note::clause).toList();
         boolean isLogged = clauses.stream().anyMatch(one -> one.kind() == Clause.Kind.CRASH_LINE);
         boolean isService = first.clause().kind() == Clause.Kind.OTHER;
         String text = LogLine.cut(CrashKey.textOf(key), DESCRIBED);
@@ -84,7 +84,7 @@ public final class StoreFailures {
                 first.trace());
     }
 
-    private static FailureKind kind(Clause failure) {
+    private static FailureKind kind(Note failure) {
         return switch (failure.kind()) {
             case DIVERGED -> new FailureKind(Category.DIVERGED, "diverged", "the replicas do not converge", null);
             // One long run with the same faults shows this as lost writes, so a scenario file can reproduce it.
@@ -94,13 +94,22 @@ public final class StoreFailures {
                         Category.NO_RECOVERY, "no-recovery", "the cluster does not recover after its faults", null);
             case STALL ->
                 new FailureKind(Category.STALL, "stall", "the cluster stalls although a majority is connected", null);
-            default -> other(failure.sentence());
+            default -> failure.symptom().isEmpty() ? other(failure.sentence()) : ofSymptom(failure.symptom());
         };
     }
 
-    /** A workload may fail in any words. What follows a colon is the occurrence, such as a node's line. */
+    /** A workload or a program may fail in any words. What follows a colon is the occurrence, such as a node's line. */
     static FailureKind other(String sentence) {
-        String text = ReleasedKeys.masked(sentence.split(": ", 2)[0]);
-        return new FailureKind(Category.OTHER, "failure/" + text, text.isEmpty() ? "the store failed" : text, null);
+        return ofSymptom(symptom(sentence.split(": ", 2)[0]));
+    }
+
+    /** Returns the symptom of a failure without a category, in which names and numbers are masked. */
+    public static String symptom(String words) {
+        return Note.OTHER_FAILURE + ReleasedKeys.masked(words);
+    }
+
+    private static FailureKind ofSymptom(String key) {
+        String text = key.substring(key.indexOf('/') + 1);
+        return new FailureKind(Category.OTHER, key, text.isEmpty() ? "the store failed" : text, null);
     }
 }

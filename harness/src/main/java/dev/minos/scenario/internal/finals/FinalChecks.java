@@ -7,19 +7,24 @@ import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.Clients;
-import dev.minos.scenario.internal.finals.Results.Status;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Rereads;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.FinalResults;
+import dev.minos.scenario.internal.verdict.FormerRules;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.LivenessViolation;
 import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Thrown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record FinalChecks(
         RunFacts facts, RunContext context, Supervisor supervisor, List<WriteModeCheck> modes, MachineLoad machine) {
-    public static final String INTERRUPTED = "the run was interrupted";
 
     /** Enough for an election, so that the final reads can still count lost writes. */
     private static final Duration AFTER_VIOLATION = Duration.ofSeconds(5);
@@ -40,9 +44,6 @@ public record FinalChecks(
     private static final List<String> TIMED = List.of(Checks.FINAL_WRITES, Checks.FINAL_READS, Checks.CONVERGENCE);
     /** A result for later steps, which the verdict does not list. */
     private static final String READY = "ready";
-
-    /** What the final checks add to the verdict. */
-    public record Findings(Observations observations, LostWrites lost) {}
 
     /** The one wait for the nodes, whose result all workloads of a run share. Safe for use by many threads. */
     public static final class Recovery {
@@ -69,11 +70,11 @@ public record FinalChecks(
     private List<Step> steps(Clients clients, Recovery recovery) {
         History ofClients = context.history();
         UsedKeys used = new UsedKeys(context, ofClients);
-        Predicate<Results> isReady = earlier -> earlier.has(READY, Status.PASSED);
+        Predicate<Results> isReady = earlier -> earlier.hasPassed(READY);
         Predicate<Results> isIntact = earlier -> earlier.lost().isEmpty() && !context.isDecided();
         // After a violation, the reads tell a loss from a stale read. They prove no loss unless all nodes serve.
-        Predicate<Results> isWorthReading = isReady.or(
-                earlier -> !(facts.scenario().generated() && context.state().hasFailed()));
+        Predicate<Results> isWorthReading = isReady.or(earlier ->
+                !(context.policy().endsAtProvenFailure() && context.state().hasFailed()));
         AtomicLong exitsRead = new AtomicLong(Long.MAX_VALUE);
         List<Step> steps = new ArrayList<>(List.of(
                 earlier -> recover(recovery),
@@ -91,7 +92,7 @@ public record FinalChecks(
                         ? Results.NONE
                         : Results.of(
                                 Checks.DURABILITY,
-                                Status.UNKNOWN,
+                                Effect.UNTESTED,
                                 "a node exited after the final reads, so it has not shown that it recovers intact")));
         return steps;
     }
@@ -113,15 +114,15 @@ public record FinalChecks(
         return earlier -> isDue.test(earlier) ? step.make(earlier) : Results.NONE;
     }
 
-    Findings run(Clients clients) throws IOException, InterruptedException {
+    FinalResults run(Clients clients) throws IOException, InterruptedException {
         return run(clients, new Recovery(this));
     }
 
-    public Findings run(Clients clients, Recovery recovery) throws IOException, InterruptedException {
+    public FinalResults run(Clients clients, Recovery recovery) throws IOException, InterruptedException {
         long fromNanos = facts.clock().getAsLong();
         long toNanos = fromNanos;
         Results all = Results.NONE;
-        List<String> thrown = List.of();
+        String thrown = null;
         try {
             for (Step step : steps(clients, recovery)) {
                 Results made = step.make(all);
@@ -132,36 +133,35 @@ public record FinalChecks(
                 }
                 toNanos = own.isLate() ? facts.clock().getAsLong() : toNanos;
                 boolean isLate = !hadTime || all.isLate() || own.isLate();
-                all = all.and(own.without(one -> isLate && TIMED.contains(one.check()) && one.status() != Status.LATE));
+                all = all.and(own.without(one -> isLate && TIMED.contains(one.check()) && one.effect() != Effect.LATE));
             }
         } catch (RuntimeException | LinkageError | AssertionError e) {
-            thrown = List.of("the final reads of the workload '"
-                    + context.workload().kind().word() + "' threw " + Thrown.text(e));
+            thrown = "the final reads of the workload '"
+                    + context.workload().kind().word() + "' threw " + Thrown.text(e);
+            all = all.and(Results.of("", Effect.TESTBED_FAILED, thrown));
         }
         // A signal that ends the testbed ends its nodes too, perhaps a moment earlier.
-        String cut = all.isLate() && context.state().interruptedSoon() ? INTERRUPTED : whyCutShort();
-        Findings found = findings(
+        String cut = all.isLate() && context.state().interruptedSoon() ? FinalResults.INTERRUPTED : whyCutShort();
+        return results(
                 all.without(one -> cut != null && TIMED.contains(one.check())),
-                cut != null ? cut : thrown.isEmpty() ? "an earlier check had failed" : thrown.get(0),
+                cut != null ? cut : Objects.requireNonNullElse(thrown, "an earlier check had failed"),
                 fromNanos,
                 toNanos);
-        return new Findings(
-                found.observations.and(new Observations(List.of(), thrown, List.of(), false, "")), found.lost);
     }
 
     /** Lists every check as not made. */
-    public Findings skip(String why) {
-        return findings(Results.NONE, why, 0, 0);
+    public FinalResults skip(String why) {
+        return results(Results.NONE, why, 0, 0);
     }
 
     /** A failure in a workload's own words need not rest on the nodes' time. */
-    private static boolean isMissedDeadline(Results.Result result) {
-        return result.status() == Status.LATE && result.reason().kind() != Clause.Kind.OTHER;
+    private static boolean isMissedDeadline(Note result) {
+        return result.effect() == Effect.LATE && result.kind() != Clause.Kind.OTHER;
     }
 
     private @Nullable String whyCutShort() {
         if (context.isInterrupted()) {
-            return INTERRUPTED;
+            return FinalResults.INTERRUPTED;
         }
         if (context.hasFailed()) {
             return "the run had already failed";
@@ -169,46 +169,18 @@ public record FinalChecks(
         return supervisor.lost().isEmpty() ? null : "a node cannot run with its damaged files";
     }
 
-    private Findings findings(Results all, String whyNotEnded, long fromNanos, long toNanos) {
-        Observations listed = Observations.NONE;
-        for (String check : Stream.concat(TIMED.stream(), Stream.of(Checks.OTHER_READS, Checks.DURABILITY))
-                .toList()) {
-            Observations found = judged(all.reasons(check, Status.LATE).stream()
-                            .map(reason -> new LivenessViolation(reason, fromNanos, toNanos))
-                            .toList())
-                    .and(Observations.of(all.reasons(check, Status.FAILED), all.reasons(check, Status.UNKNOWN)));
-            String obstacle = all.reasons(check, Status.NOT_MADE).stream()
-                    .map(Clause::sentence)
-                    .findFirst()
-                    .orElse(all.has(check, Status.PASSED) ? null : whyNotEnded);
-            if (check.equals(Checks.DURABILITY) && !all.lost().isEmpty()) {
-                // The verdict decides whether the scenario allows the loss.
-                listed = listed.and(found)
-                        .and(Checks.listing(
-                                List.of(Checks.of(check, "", all.lost().sentence(), null))));
-            } else if (!check.equals(Checks.OTHER_READS)
-                    || context.otherReads().hasReads()
-                    || !found.equals(Observations.NONE)) {
-                listed = listed.and(Checks.listed(check, found, obstacle));
-            }
+    private FinalResults results(Results all, String whyNotEnded, long fromNanos, long toNanos) {
+        List<String> listed = new ArrayList<>(TIMED);
+        if (context.otherReads().hasReads() || all.hasObjection(Checks.OTHER_READS)) {
+            listed.add(Checks.OTHER_READS);
         }
+        listed.add(Checks.DURABILITY);
         List<WriteModeResult> ofModes = new ArrayList<>(all.lost().modes());
         modes.stream().skip(ofModes.size()).map(WriteModeCheck::unchecked).forEach(ofModes::add);
-        return new Findings(
-                listed.and(WriteModeCheck.observations(ofModes)),
-                new LostWrites(all.lost().keys(), ofModes));
-    }
-
-    /** The owner of an external cluster may have taken nodes down or cut them off, so being late proves nothing there. */
-    private Observations judged(List<LivenessViolation> late) {
-        return Liveness.Rule.of(facts.scenario(), context.system()).isAsserted()
-                ? LivenessViolation.observations(late, machine)
-                : Observations.of(
-                        List.of(),
-                        late.stream()
-                                .map(check -> Clause.Kind.OTHER.saying(
-                                        "the final checks of the external cluster did not pass: " + check.sentence()))
-                                .toList());
+        LostWrites lost = new LostWrites(all.lost().keys(), ofModes);
+        FinalResults results = new FinalResults(new Notes(all.all()), lost, listed, whyNotEnded, fromNanos, toNanos);
+        FormerRules.FOUND.put(results, former(all, whyNotEnded, fromNanos, toNanos));
+        return results;
     }
 
     private Results recover(Recovery recovery) throws IOException, InterruptedException {
@@ -253,12 +225,61 @@ public record FinalChecks(
     private Results readEarlierKeys() throws InterruptedException {
         ClusterLease lease = ClusterLease.of(context.system()).orElse(null);
         Rereads read = lease == null ? Rereads.NONE : lease.finish(context);
-        return Results.lateReads(clauses(Clause.Kind.DIVERGED, read.lagging()))
-                .and(Results.of(Checks.OTHER_READS, Status.FAILED, clauses(Clause.Kind.CHANGED_KEY, read.violations())))
-                .and(Results.of(Checks.OTHER_READS, Status.UNKNOWN, clauses(Clause.Kind.OTHER, read.unread())));
+        return Results.lateReads(read.lagging().stream()
+                        .map(Clause.Kind.DIVERGED::saying)
+                        .toList())
+                .and(Results.of(Checks.OTHER_READS, read.violations()))
+                .and(Results.of(
+                        Checks.OTHER_READS, Effect.UNTESTED.ofAll(read.unread()).all()));
     }
 
-    private static List<Clause> clauses(Clause.Kind kind, List<String> sentences) {
-        return sentences.stream().map(kind::saying).toList();
+    private Observations former(Results all, String whyNotEnded, long fromNanos, long toNanos) {
+        Observations listed = Observations.NONE;
+        for (String check : Stream.concat(TIMED.stream(), Stream.of(Checks.OTHER_READS, Checks.DURABILITY))
+                .toList()) {
+            Observations found = judged(reasons(all, check, Effect.LATE).stream()
+                            .map(reason -> new LivenessViolation(reason, fromNanos, toNanos))
+                            .toList())
+                    .and(Observations.of(
+                            reasons(all, check, Effect.STORE_FAILED), reasons(all, check, Effect.UNTESTED)));
+            String obstacle = reasons(all, check, Effect.CHECK_NOT_MADE).stream()
+                    .map(Clause::sentence)
+                    .findFirst()
+                    .orElse(all.hasPassed(check) ? null : whyNotEnded);
+            if (check.equals(Checks.DURABILITY) && !all.lost().isEmpty()) {
+                // The verdict decides whether the scenario allows the loss.
+                listed = listed.and(found)
+                        .and(FormerRules.listing(
+                                List.of(Checks.of(check, "", all.lost().sentence(), null))));
+            } else if (!check.equals(Checks.OTHER_READS)
+                    || context.otherReads().hasReads()
+                    || !found.equals(Observations.NONE)) {
+                listed = listed.and(FormerRules.listed(check, found, obstacle));
+            }
+        }
+        List<WriteModeResult> ofModes = new ArrayList<>(all.lost().modes());
+        modes.stream().skip(ofModes.size()).map(WriteModeCheck::unchecked).forEach(ofModes::add);
+        return listed.and(FormerRules.observations(ofModes))
+                .and(new Observations(
+                        List.of(), new Notes(all.all()).sentences(Effect.TESTBED_FAILED), List.of(), false, ""));
+    }
+
+    /** The owner of an external cluster may have taken nodes down or cut them off, so being late proves nothing there. */
+    private Observations judged(List<LivenessViolation> late) {
+        return Liveness.Rule.of(facts.scenario(), context.system()).isAsserted()
+                ? LivenessViolation.judged(late, machine).observations()
+                : Observations.of(
+                        List.of(),
+                        late.stream()
+                                .map(check -> Clause.Kind.OTHER.saying(
+                                        "the final checks of the external cluster did not pass: " + check.sentence()))
+                                .toList());
+    }
+
+    private static List<Clause> reasons(Results all, String check, Effect effect) {
+        return all.all().stream()
+                .filter(one -> one.check().equals(check) && one.effect() == effect)
+                .map(Note::clause)
+                .toList();
     }
 }

@@ -9,12 +9,12 @@ import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.finals.ReadBack.Scope;
-import dev.minos.scenario.internal.finals.Results.Status;
 import dev.minos.scenario.internal.state.OpaqueState;
 import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.LossProof;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
 import java.time.Duration;
@@ -40,13 +40,14 @@ record FinalReads(ClientContext context, ClientLog log) {
         History history = context.history();
         WorkloadState state = context.workload().kind().state(history, context.workload());
         if (state == null) {
-            boolean hasCompared = earlier.has(Checks.CONVERGENCE, Status.PASSED);
+            boolean hasCompared = earlier.hasPassed(Checks.CONVERGENCE);
             return readUndescribed(scenario, history, clientOperations)
                     .and(Results.passedUnless(Checks.CONVERGENCE, hasCompared ? whyNoReplicas() : Checks.NO_STATE));
         }
         Scope scope = state.isServedByEveryNode() ? Scope.EVERY_NODE : Scope.ANY_NODE;
         ReadBack reader = new ReadBack(context, state, indeterminate(state), scope, log);
-        boolean endsAtLoss = context.isEpisode() && !LossProof.isIntended(scenario, context.workload());
+        boolean endsAtLoss =
+                context.policy().endsAtProvenFailure() && !LossProof.isIntended(scenario, context.workload());
         ReadBack.Result read = (endsAtLoss ? reader.endingAtLoss() : reader).run(ReadBack.READING);
         Results found = ofNodes(read);
         boolean isDecided = found.isLate() || context.isDecided();
@@ -60,7 +61,7 @@ record FinalReads(ClientContext context, ClientLog log) {
                         .allMatch(mode -> state.keys(mode).isEmpty())
                 ? "nothing was written"
                 : null;
-        return found.and(durability(read, isDecided ? Status.NOT_MADE : ofWithheld(scenario)))
+        return found.and(durability(read, isDecided ? Effect.CHECK_NOT_MADE : ofWithheld(scenario)))
                 .and(Results.passedUnless(Checks.DURABILITY, empty != null ? empty : state.limitation()))
                 .and(Results.passedUnless(Checks.FINAL_READS, empty))
                 .and(Results.passedUnless(Checks.CONVERGENCE, empty != null ? empty : whyNoReplicas()))
@@ -74,30 +75,32 @@ record FinalReads(ClientContext context, ClientLog log) {
         if (violation != null) {
             found = found.and(
                     read.lost().isEmpty()
-                            ? Results.of(Checks.OTHER_READS, Status.FAILED, violation)
-                            : Results.of(Checks.OTHER_READS, Status.NOT_MADE, "writes were lost, and " + violation));
+                            ? Results.of(Checks.OTHER_READS, Effect.STORE_FAILED, violation)
+                            : Results.of(
+                                    Checks.OTHER_READS, Effect.CHECK_NOT_MADE, "writes were lost, and " + violation));
         }
         String why = "not every key was read at every node (" + String.join(", ", read.unread()) + ")";
         return read.unread().isEmpty()
                 ? found
-                : found.and(Results.of(Checks.FINAL_READS, Status.NOT_MADE, why))
-                        .and(Results.of(Checks.CONVERGENCE, Status.NOT_MADE, why));
+                : found.and(Results.of(Checks.FINAL_READS, Effect.CHECK_NOT_MADE, why))
+                        .and(Results.of(Checks.CONVERGENCE, Effect.CHECK_NOT_MADE, why));
     }
 
     /** A store that withholds keys has not passed. */
-    private Status ofWithheld(Scenario scenario) {
+    private Effect ofWithheld(Scenario scenario) {
         return context.isDecided() || LossProof.isIntended(scenario, context.workload())
-                ? Status.NOT_MADE
-                : Status.UNKNOWN;
+                ? Effect.CHECK_NOT_MADE
+                : Effect.UNTESTED;
     }
 
     /** Keys that Minos had no time for leave only this check open. */
-    private static Results durability(ReadBack.Result read, Status ofWithheld) {
+    private static Results durability(ReadBack.Result read, Effect ofWithheld) {
         int count = read.undecided().size();
         String writes = "the acknowledged writes to " + count + (count == 1 ? " key" : " keys");
         Results undecided = read.isWithheld()
                 ? Results.of(Checks.DURABILITY, ofWithheld, writes + " could not be read back")
-                : Results.of(Checks.DURABILITY, Status.NOT_MADE, writes + " were not read back, for lack of time");
+                : Results.of(
+                        Checks.DURABILITY, Effect.CHECK_NOT_MADE, writes + " were not read back, for lack of time");
         return Results.of(read.lost()).and(count == 0 ? Results.NONE : undecided);
     }
 
@@ -144,10 +147,10 @@ record FinalReads(ClientContext context, ClientLog log) {
                 .filter(i -> history.outcome(i) == Outcome.OK && history.mode(i) != null)
                 .mapToObj(history::operation)
                 .toList();
-        Results found = Results.of(Checks.OTHER_READS, Status.NOT_MADE, Checks.NO_STATE)
+        Results found = Results.of(Checks.OTHER_READS, Effect.CHECK_NOT_MADE, Checks.NO_STATE)
                 .and(Results.passedUnless(Checks.FINAL_READS, reads.isEmpty() ? "the workload has made none" : null));
         if (!context.workload().kind().isOfRegisters()) {
-            return found.and(Results.of(Checks.DURABILITY, Status.NOT_MADE, Checks.NO_STATE));
+            return found.and(Results.of(Checks.DURABILITY, Effect.CHECK_NOT_MADE, Checks.NO_STATE));
         }
         RegisterState all = RegisterState.of(history);
         Stream<String> suspects = reads.stream()

@@ -156,7 +156,9 @@ public final class ReadBack {
         });
         List<String> nodes = context.system().members();
         int clients = context.workload().clients() / Math.max(1, nodes.size());
-        int ofEpisode = context.isEpisode() ? Math.min(2 * MOST_READERS, keys.size() / KEYS_PER_FURTHER_READER) : 0;
+        int ofEpisode = context.policy().adaptsTraffic()
+                ? Math.min(2 * MOST_READERS, keys.size() / KEYS_PER_FURTHER_READER)
+                : 0;
         readers = Math.max(
                 Math.max(1, ofEpisode), Math.min(MOST_READERS, Math.min(clients, keys.size() / KEYS_PER_READER)));
         for (String node : nodes) {

@@ -3,38 +3,23 @@ package dev.minos.scenario.internal.finals;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What final checks return. Several steps may report on one check, which counts as not made if none has. */
-record Results(List<Result> all, LostWrites lost) {
+record Results(List<Note> all, LostWrites lost) {
     static final Results NONE = new Results(List.of(), LostWrites.NONE);
 
-    enum Status {
-        PASSED,
-        /** The run can still pass. */
-        NOT_MADE,
-        /** Not made because of the store, so the run cannot pass. */
-        UNKNOWN,
-        /** The store missed a deadline, which an overloaded machine excuses. */
-        LATE,
-        FAILED
+    static Results of(String check, List<Note> notes) {
+        return new Results(notes.stream().map(note -> note.about(check, "")).toList(), LostWrites.NONE);
     }
 
-    record Result(String check, Status status, Clause reason) {}
-
-    static Results of(String check, Status status, List<Clause> reasons) {
-        return new Results(
-                reasons.stream()
-                        .map(reason -> new Result(check, status, reason))
-                        .toList(),
-                LostWrites.NONE);
-    }
-
-    static Results of(String check, Status status, String reason) {
-        return of(check, status, List.of(Clause.Kind.OTHER.saying(reason)));
+    static Results of(String check, Effect effect, String reason) {
+        return of(check, List.of(effect.of(reason)));
     }
 
     static Results of(LostWrites lost) {
@@ -42,15 +27,15 @@ record Results(List<Result> all, LostWrites lost) {
     }
 
     static Results passed(String check) {
-        return of(check, Status.PASSED, "");
+        return of(check, Effect.CHECK_PASSED, "");
     }
 
     static Results passedUnless(String check, @Nullable String obstacle) {
-        return obstacle == null ? passed(check) : of(check, Status.NOT_MADE, obstacle);
+        return obstacle == null ? passed(check) : of(check, Effect.CHECK_NOT_MADE, obstacle);
     }
 
     static Results late(String check, Clause reason) {
-        return of(check, Status.LATE, List.of(reason));
+        return of(check, List.of(Effect.LATE.of(reason)));
     }
 
     static Results lateReads(List<Clause> reasons) {
@@ -70,27 +55,28 @@ record Results(List<Result> all, LostWrites lost) {
                 new LostWrites(joined(lost.keys(), more.lost.keys()), joined(lost.modes(), more.lost.modes())));
     }
 
-    Results without(Predicate<Result> isVoid) {
+    Results without(Predicate<Note> isVoid) {
         return new Results(all.stream().filter(isVoid.negate()).toList(), lost);
     }
 
     boolean isLate() {
-        return all.stream().anyMatch(one -> one.status == Status.LATE);
+        return all.stream().anyMatch(one -> one.effect() == Effect.LATE);
     }
 
     boolean hasFailure() {
-        return !lost.isEmpty() || isLate() || all.stream().anyMatch(one -> one.status == Status.FAILED);
+        return !lost.isEmpty() || isLate() || all.stream().anyMatch(one -> one.effect() == Effect.STORE_FAILED);
     }
 
-    boolean has(String check, Status status) {
-        return !reasons(check, status).isEmpty();
-    }
-
-    List<Clause> reasons(String check, Status status) {
+    /** Whether a note of this check keeps the run from passing. */
+    boolean hasObjection(String check) {
         return all.stream()
-                .filter(one -> one.check.equals(check) && one.status == status)
-                .map(Result::reason)
-                .toList();
+                .anyMatch(one -> one.check().equals(check)
+                        && one.effect() != Effect.CHECK_PASSED
+                        && one.effect() != Effect.CHECK_NOT_MADE);
+    }
+
+    boolean hasPassed(String check) {
+        return all.stream().anyMatch(one -> one.check().equals(check) && one.effect() == Effect.CHECK_PASSED);
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.finals;
 import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.internal.client.ClientContext;
@@ -17,6 +16,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * text, so this is the one place where clauses are converted.
  */
 public final class RunContext extends ClientContext {
-    private final Set<Clause> handedOut = ConcurrentHashMap.newKeySet();
+    private final Map<String, Clause> handedOut = new ConcurrentHashMap<>();
     private volatile boolean hasReadEveryNode;
 
     public RunContext(
@@ -63,10 +63,10 @@ public final class RunContext extends ClientContext {
 
     /** Runs the workload's own final reads. */
     Results finish(Clients clients) throws InterruptedException {
-        List<String> failures = clients.finish();
-        Observations found = new Observations(failures, List.of(), List.of(), false, "", List.copyOf(handedOut));
-        return Results.lateReads(found.storeFailureReasons())
-                .and(hasReadEveryNode ? Results.passed(Checks.CONVERGENCE) : Results.NONE);
+        List<Clause> failures = clients.finish().stream()
+                .map(text -> handedOut.getOrDefault(text, Clause.Kind.OTHER.saying(text)))
+                .toList();
+        return Results.lateReads(failures).and(hasReadEveryNode ? Results.passed(Checks.CONVERGENCE) : Results.NONE);
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class RunContext extends ClientContext {
     }
 
     private List<String> handOut(List<Clause> clauses) {
-        handedOut.addAll(clauses);
+        clauses.forEach(clause -> handedOut.put(clause.sentence(), clause));
         return clauses.stream().map(Clause::sentence).toList();
     }
 }

@@ -10,8 +10,8 @@ import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.Session;
-import dev.minos.scenario.internal.finals.Results.Status;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.Reply;
@@ -101,7 +101,7 @@ final class UsedKeys {
             for (Owed owed : owed(state)) {
                 if (System.nanoTime() - deadline > 0 || context.isInterrupted()) {
                     return Results.of(
-                            Checks.FINAL_WRITES, Status.NOT_MADE, "there was no time to write every used key");
+                            Checks.FINAL_WRITES, Effect.CHECK_NOT_MADE, "there was no time to write every used key");
                 }
                 String refusal = context.settle(() -> refusal(state, owed, session));
                 if (refusal != null) {

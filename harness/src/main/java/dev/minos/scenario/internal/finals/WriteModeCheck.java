@@ -2,29 +2,30 @@ package dev.minos.scenario.internal.finals;
 
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.Check;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
+import dev.minos.scenario.internal.failure.StoreFailures;
 import dev.minos.scenario.internal.finals.ReadBack.Scope;
-import dev.minos.scenario.internal.finals.Results.Status;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.internal.spi.WriteModes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
 /** Counts what a write mode has lost. Its reads go into that mode's own history. */
 public record WriteModeCheck(
         WriteModes.Mode mode, WorkloadState state, long acknowledged, Recorder recorder, ClientLog log) {
+    private static final String OTHER_SYMPTOM = "violation in %s of the write mode '%s'";
+    private static final String LINEARIZABILITY_SYMPTOM = "linearizability " + OTHER_SYMPTOM;
+
     /** The result of a run that cannot read its writes back. */
     WriteModeResult unchecked() {
         return new WriteModeResult(mode.name(), mode.durable(), acknowledged, 0, List.of());
@@ -56,7 +57,7 @@ public record WriteModeCheck(
     private Results violations(ClientContext context, Function<String, Expectation> expected) {
         History history = recorder.snapshot();
         Judge judge = new Judge(context.workload(), Judge.OPTIONS, null);
-        List<Clause> found = history.modes().stream()
+        List<Note> found = history.modes().stream()
                 .map(read -> judge.check(history, read, expected.apply(read)).result())
                 .filter(result -> result.expectation() == Expectation.VIOLATION
                         ? result.claims().stream()
@@ -64,36 +65,22 @@ public record WriteModeCheck(
                                         Checks.hasFailed(claim) && claim.name().equals(Checks.WRITTEN_VALUES))
                         : result.verdict() == ModeResult.Word.VIOLATED && !result.met())
                 .limit(1)
-                .map(result -> Clause.Kind.OTHER.saying((result.expectation() == Expectation.LINEARIZABLE
-                                ? "linearizability violation in "
-                                : "violation in ")
-                        + result.subject().title() + " of the write mode '" + mode.name() + "': "
-                        + result.anomalies()
-                                .get(0)
-                                .description()
-                                .replaceFirst("^The ", "the ")
-                                .replaceFirst("\\.$", "")))
+                .map(this::failure)
                 .toList();
-        return Results.of(Checks.OTHER_READS, Status.FAILED, found);
+        return Results.of(Checks.OTHER_READS, found);
     }
 
-    /** The check of each mode, and why these results leave one untested. */
-    static Observations observations(List<WriteModeResult> results) {
-        List<Clause> untested = new ArrayList<>();
-        List<Check> checks = new ArrayList<>();
-        for (WriteModeResult result : results) {
-            long unread = result.acknowledged() - result.checked();
-            String gap = result.acknowledged() == 0
-                    ? "no write in the mode '" + result.mode() + "' was acknowledged"
-                    : unread == 0
-                            ? null
-                            : unread + " of " + result.acknowledged() + " writes in the mode '" + result.mode()
-                                    + "' could not be read back";
-            if (gap != null && (result.checked() == 0 || result.durable())) {
-                untested.add(Clause.Kind.OTHER.saying(gap));
-            }
-            checks.add(Checks.of(Checks.DURABILITY, result.mode(), result.lost() > 0 ? result.text() : null, gap));
-        }
-        return Observations.of(List.of(), untested).and(Checks.listing(checks));
+    private Note failure(ModeResult result) {
+        boolean isStrict = result.expectation() == Expectation.LINEARIZABLE;
+        String reads = result.subject().title();
+        String anomaly = result.anomalies()
+                .get(0)
+                .description()
+                .replaceFirst("^The ", "the ")
+                .replaceFirst("\\.$", "");
+        String sentence = (isStrict ? "linearizability " : "") + "violation in " + reads + " of the write mode '"
+                + mode.name() + "': " + anomaly;
+        String symptom = (isStrict ? LINEARIZABILITY_SYMPTOM : OTHER_SYMPTOM).formatted(reads, mode.name());
+        return Effect.STORE_FAILED.of(sentence).withSymptom(StoreFailures.symptom(symptom));
     }
 }

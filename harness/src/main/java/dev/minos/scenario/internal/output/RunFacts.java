@@ -6,6 +6,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.ModeClients;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.TransactionClaims;
@@ -39,5 +40,9 @@ public record RunFacts(
         return modes.stream()
                 .map(mode -> isBroken ? mode.withMaxStaleness(null) : mode)
                 .toList();
+    }
+
+    public RunPolicy policy() {
+        return RunPolicy.of(scenario, setup.drawn());
     }
 }

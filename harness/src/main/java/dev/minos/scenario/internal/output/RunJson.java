@@ -26,7 +26,8 @@ import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -58,23 +59,22 @@ public final class RunJson {
     }
 
     /** {@code verdict.json}. */
-    public static String verdict(RunResult result, List<TracedClause> crashes) {
-        return pretty(tree(result, crashes));
+    public static String verdict(RunResult result, Notes notes) {
+        return pretty(tree(result, notes));
     }
 
     /** The same for a finished run. Only its directory has the symptoms and traces of its crashes. */
     public static ObjectNode tree(RunResult result) {
         try {
-            return tree(
-                    result,
-                    new RecordedRun(result.directory()).stored().recorded().traces());
+            RecordedRun run = new RecordedRun(result.directory());
+            return tree(result, run.isFinished() ? run.stored().recorded().notes() : Notes.of(result.observations()));
         } catch (IOException unreadable) {
             // The verdict holds without them.
-            return tree(result, List.of());
+            return tree(result, Notes.of(result.observations()));
         }
     }
 
-    private static ObjectNode tree(RunResult result, List<TracedClause> crashes) {
+    private static ObjectNode tree(RunResult result, Notes notes) {
         ObjectNode root = JSON.createObjectNode();
         root.put("scenario", result.scenario().name())
                 .put("outcome", result.conclusion().text())
@@ -84,7 +84,7 @@ public final class RunJson {
                 .put("operations", result.operations());
         root.set("observations", RunFiles.fields(result.observations()));
         ArrayNode reasons = root.withObjectProperty("observations").putArray("reasons");
-        result.observations().reasons().forEach(one -> reasons.add(reason(TracedClause.of(one, crashes))));
+        notes.reasons().forEach(one -> reasons.add(reason(one)));
         lostWrites(root.putObject("lostWrites"), result.lostWrites());
         RunVerdict.of(result).writeModes(root);
         RunVerdict.of(result)
@@ -113,7 +113,7 @@ public final class RunJson {
         return root;
     }
 
-    private static ObjectNode reason(TracedClause reason) {
+    private static ObjectNode reason(Note reason) {
         ObjectNode json = ((ObjectNode) RunFiles.fields(reason.clause())).put("symptom", reason.symptom());
         reason.trace().forEach(json.putArray("trace")::add);
         return json;

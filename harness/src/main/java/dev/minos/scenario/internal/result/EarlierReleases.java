@@ -3,13 +3,15 @@ package dev.minos.scenario.internal.result;
 import dev.minos.checker.Counterexample.Role;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Clause.Kind;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recovers the facts that releases up to 0.3.0 stored only as English text. No other class reads our own sentences. These
+ * Recovers the facts that earlier releases stored only as English text. No other class reads our own sentences. These
  * patterns match what those releases wrote, so they stay as they are when a message is reworded.
  */
 public final class EarlierReleases {
@@ -25,7 +27,15 @@ public final class EarlierReleases {
             Map.entry("(the cluster did not recover|after all faults were).*", Kind.NO_RECOVERY),
             Map.entry("no (write was acknowledged|\\S+ read succeeded).*", Kind.STALL));
 
+    private static final Pattern STALE_KEY = Pattern.compile("a key of an earlier episode was stale in (.+?) reads: ");
+
     private EarlierReleases() {}
+
+    /** Releases before 0.7.0 stored the symptoms of crashes only. */
+    static Note note(Clause reason) {
+        Matcher stale = STALE_KEY.matcher(reason.sentence());
+        return Effect.FACT.of(reason).withSymptom(stale.lookingAt() ? stale.group(1) + Note.STALE_READ : "");
+    }
 
     /** The meaning of a failure of the store in a {@code verdict.json} without {@code reasons}. */
     public static Clause failure(String sentence) {
@@ -47,10 +57,11 @@ public final class EarlierReleases {
     }
 
     /** Releases before 0.3.0 have their observations only in the sentence of the verdict. */
-    public static List<Clause> failures(String verdict) {
+    public static List<Note> failures(String verdict) {
         return Pattern.compile("; ")
                 .splitAsStream(verdict)
                 .map(EarlierReleases::failure)
+                .map(Effect.STORE_FAILED::of)
                 .toList();
     }
 

@@ -23,6 +23,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.scenario.internal.verdict.BoundCheck;
+import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.ReadMode;
@@ -74,9 +75,8 @@ public record Judge(
     /** The same with another engine for a workload of registers. */
     public static List<ModeResult> all(History history, Scenario scenario, Engine engine) {
         CheckOptions options = scenario.workload().kind().isOfRegisters() ? OPTIONS.withEngine(engine) : OPTIONS;
-        // With the many indeterminate writes of an episode, measuring can take longer than the episode did.
-        Judge judge =
-                new Judge(scenario.workload(), options, scenario.generated() ? null : OPTIONS.withTimeout(MEASURING));
+        CheckOptions measuring = RunPolicy.of(scenario).measuresModes() ? OPTIONS.withTimeout(MEASURING) : null;
+        Judge judge = new Judge(scenario.workload(), options, measuring);
         BiFunction<String, Expectation, Checked> check = judge.ofModes(history);
         return scenario.workload().modes().stream()
                 .map(mode -> check.apply(mode, scenario.expected(mode)).result())

@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.result;
 
-import dev.minos.scenario.Observations;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.math.BigDecimal;
@@ -25,6 +27,8 @@ public record Limits(Map<String, BigDecimal> bounds) {
     public static final String SETTING = "limits";
 
     public static final Limits NONE = new Limits(Map.of());
+
+    private static final String MISSED = Note.OTHER_FAILURE + "limit missed";
 
     private static final Map<String, String> FIGURES = Map.of(
             "msgs-per-op", "servers-msgs-per-op",
@@ -86,9 +90,9 @@ public record Limits(Map<String, BigDecimal> bounds) {
      *
      * @param latencyWarning a sentence on why the latencies are those of the machine; null if they are not
      */
-    public Observations judge(Map<String, Number> figures, @Nullable String latencyWarning) {
+    public Notes judge(Map<String, Number> figures, @Nullable String latencyWarning) {
         List<String> met = new ArrayList<>();
-        List<String> missed = new ArrayList<>();
+        List<Note> missed = new ArrayList<>();
         List<String> undecided = new ArrayList<>();
         bounds.forEach((name, bound) -> {
             Number value = figures.get(Objects.requireNonNull(FIGURES.get(name)));
@@ -102,13 +106,15 @@ public record Limits(Map<String, BigDecimal> bounds) {
             } else if (isLatency(name) && latencyWarning != null) {
                 undecided.add(figure + "not " + limit + ", but the machine may be the cause");
             } else {
-                missed.add("limit missed: " + figure + "not " + limit);
+                missed.add(Effect.STORE_FAILED
+                        .of("limit missed: " + figure + "not " + limit)
+                        .withSymptom(MISSED));
             }
         });
         String remark = met.isEmpty() ? "" : "Limits met: " + String.join("; ", met) + ".";
         if (latencyWarning != null && figures.containsKey(FIGURES.get("max-latency"))) {
             remark += " " + latencyWarning;
         }
-        return new Observations(missed, List.of(), undecided, false, remark.strip());
+        return new Notes(missed).and(Effect.UNTESTED.ofAll(undecided)).and(Notes.remark(remark));
     }
 }

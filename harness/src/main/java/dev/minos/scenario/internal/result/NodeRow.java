@@ -8,7 +8,7 @@ import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.status.LogExcerpts;
 import dev.minos.scenario.internal.status.LogTemplates;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Reply;
 import dev.minos.system.Transaction;
@@ -42,15 +42,13 @@ public record NodeRow(String node, String status, List<String> failing, List<Str
     /** Whether the rows may explain the run. They say nothing about other failures, such as an exceeded limit. */
     public static boolean areDue(RunVerdict verdict) {
         return verdict.isStoreFailure()
-                && verdict.recorded().observations().storeFailureReasons().stream()
-                        .anyMatch(reason -> reason.kind() != Clause.Kind.OTHER);
+                && verdict.recorded().failures().stream().anyMatch(reason -> reason.kind() != Clause.Kind.OTHER);
     }
 
     /** The first occurrence of each crash of which something was logged. */
-    public static List<TracedClause> traces(RunVerdict verdict) {
+    public static List<Note> traces(RunVerdict verdict) {
         Set<String> seen = new HashSet<>();
-        return verdict.recorded().observations().storeFailureReasons().stream()
-                .map(verdict.recorded()::traced)
+        return verdict.recorded().failures().stream()
                 .filter(reason -> !reason.trace().isEmpty() && seen.add(reason.symptom()))
                 .toList();
     }

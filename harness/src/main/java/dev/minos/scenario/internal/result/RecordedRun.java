@@ -10,9 +10,10 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.ReadMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,29 +173,25 @@ public final class RecordedRun {
         if (history.size() < recorded.operations()) {
             String why =
                     "the history has only " + history.size() + " of at least " + recorded.operations() + " operations";
-            recorded = recorded.with(new Observations(List.of(), List.of(), List.of(why), false, ""));
+            recorded = recorded.with(Notes.of(Effect.UNTESTED.of(why)));
         }
         if (verdict.has("observations") && !stored.modes().isEmpty()) {
             return Verdicts.of(modes, recorded);
         }
         // Releases before 0.3.0, and runs that ended before their check, have their observations only as one sentence.
-        List<String> said = List.of(stored.sentence().isEmpty() ? stored.outcome() : stored.sentence());
+        String said = stored.sentence().isEmpty() ? stored.outcome() : stored.sentence();
         Cause cause = stored.cause();
-        Observations implied = new Observations(
-                cause == Cause.SYSTEM_FAILURE ? said : List.of(),
-                cause == Cause.TESTBED_FAILURE ? said : List.of(),
-                cause == Cause.INCONCLUSIVE
-                        ? said
-                        : cause == Cause.ANOMALY
-                                ? List.of("the run found a violation that this check does not find")
-                                : List.of(),
-                cause == Cause.INTERRUPTED,
-                "");
+        Notes implied = switch (cause) {
+            case SYSTEM_FAILURE -> Notes.of(Effect.STORE_FAILED.of(said));
+            case TESTBED_FAILURE -> Notes.of(Effect.TESTBED_FAILED.of(said));
+            case INCONCLUSIVE -> Notes.of(Effect.UNTESTED.of(said));
+            case ANOMALY -> Notes.of(Effect.UNTESTED.of("the run found a violation that this check does not find"));
+            case INTERRUPTED -> Notes.of(Effect.INTERRUPTED.of(""));
+            case NONE, LOST_WRITES, VIOLATION_NOT_SHOWN -> Notes.NONE;
+        };
         RunVerdict derived = Verdicts.of(modes, recorded.with(implied));
         boolean isOnlyStored = cause != Cause.NONE && cause != Cause.ANOMALY && cause != Cause.VIOLATION_NOT_SHOWN;
-        return isOnlyStored && derived.cause() == cause
-                ? derived.saying(derived.conclusion(), cause, said.get(0))
-                : derived;
+        return isOnlyStored && derived.cause() == cause ? derived.saying(derived.conclusion(), cause, said) : derived;
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Notes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +26,13 @@ public record RunVerdict(
     /** The verdict that the public API hands out as a {@link RunResult}. */
     public static RunVerdict of(RunResult result) {
         RunRecord recorded = new RunRecord(
-                result.observations(),
+                Notes.of(result.observations()),
                 result.lostWrites(),
                 result.online(),
                 result.operations(),
                 result.windows(),
                 result.unexplained(),
-                result.conditions(),
-                List.of());
+                result.conditions());
         return new RunVerdict(result.conclusion(), result.cause(), result.sentence(), result.modes(), recorded);
     }
 
@@ -55,13 +55,12 @@ public record RunVerdict(
     /** Every check: those of each mode, and then those of the run. Releases before 0.5.0 recorded none of the latter. */
     public List<Check> checks() {
         return Stream.concat(
-                        modes.stream().flatMap(mode -> Checks.of(mode).stream()),
-                        recorded.observations().checks().stream())
+                        modes.stream().flatMap(mode -> Checks.of(mode).stream()), recorded.notes().checks().stream())
                 .toList();
     }
 
     public boolean has(Clause.Kind kind) {
-        return recorded.observations().reasons().stream().anyMatch(reason -> reason.kind() == kind);
+        return recorded.notes().has(kind);
     }
 
     /** Whether the run is inconclusive, but might have been decided on an idle machine. */

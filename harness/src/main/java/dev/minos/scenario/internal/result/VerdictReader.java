@@ -21,7 +21,9 @@ import dev.minos.scenario.Saturation;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.WriteModeResult;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.UnexplainedResponses;
 import java.time.Duration;
 import java.util.Arrays;
@@ -49,7 +51,7 @@ record VerdictReader(Set<String> nodeLocal) {
         Cause cause = RunFiles.named(json.path("cause"), impliedCause(json, conclusion, modes));
         JsonNode load = json.path("saturation");
         RunRecord recorded = new RunRecord(
-                observations(json.path("observations")),
+                notes(json.path("observations")),
                 new LostWrites(
                         lostKeys(json.path("lostWrites")),
                         json.path("writeModes").properties().stream()
@@ -70,16 +72,17 @@ record VerdictReader(Set<String> nodeLocal) {
                                 : null,
                         RunFiles.texts(json.path("earlierScenarios")),
                         figures(json.path(Figures.DETAIL)),
-                        RunFiles.record(json.path("reached"), Reached.class)),
-                each(json.at("/observations/reasons"), VerdictReader::traced));
+                        RunFiles.record(json.path("reached"), Reached.class)));
         return new RunVerdict(conclusion, cause, json.path("sentence").asText(""), modes, recorded);
     }
 
-    private static TracedClause traced(JsonNode reason) {
-        return new TracedClause(
-                RunFiles.record(reason, Clause.class),
-                reason.path("symptom").asText(""),
-                RunFiles.texts(reason.path("trace")));
+    private static Note reason(JsonNode json) {
+        Clause clause = RunFiles.record(json, Clause.class);
+        String symptom = json.path("symptom").asText("");
+        Note note = symptom.isEmpty()
+                ? EarlierReleases.note(clause)
+                : Effect.FACT.of(clause).withSymptom(symptom);
+        return note.withTrace(RunFiles.texts(json.path("trace")));
     }
 
     private static Map<String, Number> figures(JsonNode json) {
@@ -90,19 +93,15 @@ record VerdictReader(Set<String> nodeLocal) {
         return figures;
     }
 
-    private static Observations observations(JsonNode json) {
+    private static Notes notes(JsonNode json) {
         Observations read = RunFiles.record(json, Observations.class);
-        return json.has("reasons")
-                ? read
-                : new Observations(
-                        read.storeFailures(),
-                        read.testbedFailures(),
-                        read.untested(),
-                        read.interrupted(),
-                        read.remark(),
-                        read.storeFailures().stream()
-                                .map(EarlierReleases::failure)
-                                .toList());
+        List<Note> reasons = json.has("reasons")
+                ? each(json.path("reasons"), VerdictReader::reason)
+                : read.storeFailures().stream()
+                        .map(EarlierReleases::failure)
+                        .map(EarlierReleases::note)
+                        .toList();
+        return Notes.of(read, reasons);
     }
 
     private static List<LostWrites.Key> lostKeys(JsonNode json) {

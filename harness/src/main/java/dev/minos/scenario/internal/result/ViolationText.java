@@ -10,7 +10,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.status.NodeTrack;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class ViolationText {
         List<String> lines = new ArrayList<>();
         try {
             RunVerdict verdict = new RecordedRun(directory).stored();
-            for (TracedClause crash : NodeRow.traces(verdict)) {
+            for (Note crash : NodeRow.traces(verdict)) {
                 lines.add("the log of " + AnomalyText.plain(crash.clause().node()) + " at its crash:");
                 crash.trace().forEach(line -> lines.add("  | " + AnomalyText.plain(line)));
             }

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.reuse;
 
+import dev.minos.scenario.internal.verdict.Note;
 import java.util.List;
 
 /**
@@ -9,6 +10,6 @@ import java.util.List;
  * @param lagging replicas that did not get the right value in time, which an overloaded machine excuses
  * @param unread keys that no node returned
  */
-public record Rereads(List<String> violations, List<String> lagging, List<String> unread) {
+public record Rereads(List<Note> violations, List<String> lagging, List<String> unread) {
     public static final Rereads NONE = new Rereads(List.of(), List.of(), List.of());
 }

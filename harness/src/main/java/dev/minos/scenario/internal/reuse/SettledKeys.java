@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.claim.ValueText;
@@ -9,8 +10,9 @@ import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
-import dev.minos.scenario.internal.failure.StaleValues;
 import dev.minos.scenario.internal.verdict.LossProof;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -143,7 +145,7 @@ final class SettledKeys {
     /** Asks again for keys that no node has returned, but never after a wrong value. */
     private static Rereads reread(Reader reader, List<Settled> sample) throws InterruptedException {
         List<Settled> unread = new ArrayList<>(sample);
-        List<String> violations = new ArrayList<>();
+        List<Note> violations = new ArrayList<>();
         String withheld = reader.run.settle(() -> {
             Stream.ofNullable(reader.firstWrong(List.copyOf(unread), null, (key, reply) -> unread.remove(key)))
                     .forEach(violations::add);
@@ -166,25 +168,33 @@ final class SettledKeys {
      *
      * @param violations gets a value that no lag explains
      */
-    private static List<String> lagging(Reader reader, List<Settled> sample, List<String> violations)
+    private static List<String> lagging(Reader reader, List<Settled> sample, List<Note> violations)
             throws InterruptedException {
         List<Settled> plain =
                 sample.stream().filter(key -> key.read instanceof Request.Read).toList();
         for (String local : reader.run.replicaModes()) {
-            String wrong = reader.run.settle(() -> reader.firstWrong(plain, local, (key, reply) -> {
+            BiConsumer<Settled, Reply> unlessLag = (key, reply) -> {
                 Object value = value(reply);
                 boolean mayLag = !reader.run.guarantee(local).impliesLinearizability()
                         && (value == null || key.changes.written.contains(value));
                 if (!mayLag && !key.allows(value) && violations.isEmpty()) {
-                    violations.add(key.sentence("a " + local + " read", value));
+                    violations.add(changed(key.sentence("a " + local + " read", value)));
                 }
-            }));
+            };
+            String wrong = reader.run.settle(() -> {
+                Note first = reader.firstWrong(plain, local, unlessLag);
+                return first == null ? null : first.sentence();
+            });
             if (wrong != null && violations.isEmpty()) {
                 return List.of(
                         wrong + ", even after " + reader.run.settleWithin().toSeconds() + " s");
             }
         }
         return List.of();
+    }
+
+    private static Note changed(String sentence) {
+        return Effect.STORE_FAILED.of(Clause.Kind.CHANGED_KEY.saying(sentence));
     }
 
     private static Request read(ChangedKeys.Key key, String mode) {
@@ -210,8 +220,8 @@ final class SettledKeys {
             @Nullable ClientLog log) {
         /** @param local a node-local mode; null for the linearizable one */
         @Nullable
-        String firstWrong(List<Settled> keys, @Nullable String local, BiConsumer<Settled, Reply> onReturned) {
-            List<String> wrong = new ArrayList<>();
+        Note firstWrong(List<Settled> keys, @Nullable String local, BiConsumer<Settled, Reply> onReturned) {
+            List<Note> wrong = new ArrayList<>();
             for (String node : system.members()) {
                 read(node, keys, local, (key, reply) -> {
                     onReturned.accept(key, reply);
@@ -220,9 +230,10 @@ final class SettledKeys {
                         String reader = "a " + mode + " read at " + node;
                         wrong.add(
                                 local == null && wrong.isEmpty() && wasStale(key, value(reply))
-                                        ? StaleValues.ofEarlierKey(String.valueOf(mode))
-                                                + key.facts(reader, value(reply))
-                                        : key.sentence(reader, value(reply)));
+                                        ? changed("a key of an earlier episode was stale in " + mode + " reads: "
+                                                        + key.facts(reader, value(reply)))
+                                                .withSymptom(mode + Note.STALE_READ)
+                                        : changed(key.sentence(reader, value(reply))));
                     }
                     return wrong.isEmpty();
                 });

@@ -6,7 +6,8 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.status.FailureSource;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,8 +78,10 @@ final class NodeFailures {
         return !reported().isEmpty();
     }
 
-    private List<TracedClause> reported() {
-        return FailureSource.failuresOf(system).stream().map(TracedClause::new).toList();
+    private List<Note> reported() {
+        return FailureSource.failuresOf(system).stream()
+                .map(Effect.STORE_FAILED::of)
+                .toList();
     }
 
     private boolean logsLeaveNoDoubt() {
@@ -103,14 +106,14 @@ final class NodeFailures {
     }
 
     /** A reason for each, from logs that have been fetched; of a run that somebody has stopped, what was seen before. */
-    List<TracedClause> atTheEnd(List<NodeProcess.Exit> crashes) throws IOException, InterruptedException {
+    List<Note> atTheEnd(List<NodeProcess.Exit> crashes) throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = crashes;
-        Map<CrashScan.Place, TracedClause> lines = logged();
+        Map<CrashScan.Place, Note> lines = logged();
         if (!(exits.isEmpty() && lines.isEmpty()) && state.interruptedSoon()) {
             exits = ended;
             lines.keySet().retainAll(seenNanos.keySet());
         }
-        List<TracedClause> wrong = new ArrayList<>(state.unlessInterrupted(reported()));
+        List<Note> wrong = new ArrayList<>(state.unlessInterrupted(reported()));
         for (NodeProcess.Exit exit : exits) {
             wrong.addAll(logs.ended(exit.node(), exit.code()));
         }
@@ -128,7 +131,7 @@ final class NodeFailures {
         return clauses;
     }
 
-    private Map<CrashScan.Place, TracedClause> logged() throws IOException {
+    private Map<CrashScan.Place, Note> logged() throws IOException {
         return logs.crashes(system.nodes());
     }
 

@@ -36,8 +36,7 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
                 .map(one -> one.writes().fromNow())
                 .toList();
         pause(scenario.timing().warmUp(), () -> true);
-        if (scenario.generated()) {
-            // An episode can be over before its clients have started, if they are processes or the machine is busy.
+        if (run.policy().waitsForFirstWrites()) {
             pause(
                     LONGEST_WARM_UP,
                     () -> acknowledged.getAsLong() < WARM_UP_WRITES
@@ -81,8 +80,7 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
     /** Null for a run that nothing but a violation ends early. */
     private @Nullable StopMonitor monitor(SystemUnderTest system, Clients clients) {
         boolean isEndless = run.scenario().timing().endless();
-        // After a crash, the triggers of an episode would wait in vain, one after the other.
-        boolean endsAtCrash = run.scenario().generated();
+        boolean endsAtCrash = run.policy().endsAtCrash();
         if (!isEndless
                 && !endsAtCrash
                 && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {

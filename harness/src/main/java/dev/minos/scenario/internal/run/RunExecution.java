@@ -13,12 +13,12 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.event.EventMonitor;
-import dev.minos.scenario.internal.finals.FinalChecks;
 import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
@@ -274,7 +274,7 @@ public final class RunExecution {
             throw new IOException(loss);
         }
         String obstacle = state.interrupted()
-                ? FinalChecks.INTERRUPTED
+                ? FinalResults.INTERRUPTED
                 : isBroken
                         ? "a fault could not be healed"
                         : failures.isReportedByTheSystem() ? "a node had failed" : null;

@@ -10,8 +10,10 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.FormerRules;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -29,12 +31,45 @@ record RunObservations(
         RunProcesses processes,
         NodeFailures failures,
         FaultTimeline timeline) {
-    private static final int MOST_EXCUSES = 6;
+    ClusterFacts collect() throws IOException, InterruptedException {
+        Scenario scenario = run.scenario();
+        // The signal that ends an endless run may also end a node while it starts.
+        boolean isStopped = run.policy().endsBySignal() && state.interrupted();
+        List<String> lost =
+                isStopped ? List.of() : List.copyOf(processes.supervisor().lost());
+        lost.forEach(timeline::loses);
+        List<String> missed = conditions.missed();
+        Builds builds = scenario.nodeOptions().containsKey(SystemFactory.UPGRADE_OPTION)
+                ? system.cluster().builds()
+                : null;
+        system.fetchLogs();
+        List<String> missing = new ArrayList<>();
+        for (String words : scenario.evidence()) {
+            if (!LogScan.tells(run.directory().nodes(), system.nodes(), words)) {
+                missing.add(words);
+            }
+        }
+        return new ClusterFacts(
+                system.nodes(),
+                timeline,
+                crashes(),
+                lost,
+                missed,
+                builds != null && builds.neverRan(),
+                missing,
+                processes.supervisor().deadline().isMissed());
+    }
 
-    record Collected(Observations observations, List<TracedClause> crashes) {}
+    private ClusterFacts.Crashes crashes() throws IOException, InterruptedException {
+        List<NodeProcess.Exit> exits = system.crashes();
+        return new ClusterFacts.Crashes(
+                failures.atTheEnd(exits),
+                exits.stream().map(NodeProcess.Exit::node).toList(),
+                failures.excused(processes.excused()),
+                !system.isExternal());
+    }
 
-    /** @param last what the final checks found */
-    Collected collect(List<String> ofTestbed, Observations last) throws IOException, InterruptedException {
+    Observations former(List<String> ofTestbed, Observations last) throws IOException, InterruptedException {
         Scenario scenario = run.scenario();
         boolean isEndless = scenario.timing().endless();
         List<String> troubles = new ArrayList<>(ofTestbed);
@@ -56,7 +91,6 @@ record RunObservations(
                 isStopped ? List.<String>of() : processes.supervisor().lost()) {
             untested.add("node " + node + " cannot run with its damaged files, so it is unknown whether the other nodes"
                     + " should have been available without it");
-            timeline.loses(node);
         }
         untested.addAll(conditions.missed());
         Builds builds = scenario.nodeOptions().containsKey(SystemFactory.UPGRADE_OPTION)
@@ -72,7 +106,7 @@ record RunObservations(
             }
         }
         List<NodeProcess.Exit> exits = system.crashes();
-        List<TracedClause> crashes = failures.atTheEnd(exits);
+        List<Note> crashes = failures.atTheEnd(exits);
         boolean isOverdue = processes.supervisor().deadline().isMissed();
         if (isOverdue
                 && !isStopped
@@ -86,10 +120,9 @@ record RunObservations(
                         : crashes.isEmpty()
                                 ? List.of()
                                 : exits.stream().map(NodeProcess.Exit::node).toList()));
-        Observations all = Checks.listed(
+        Observations all = FormerRules.listed(
                         Checks.CRASHES,
-                        Observations.of(
-                                crashes.stream().map(TracedClause::clause).toList(), List.of()),
+                        Observations.of(crashes.stream().map(Note::clause).toList(), List.of()),
                         system.isExternal() ? "the processes of an external cluster are not watched" : null)
                 .and(Observations.of(
                         List.of(),
@@ -100,18 +133,18 @@ record RunObservations(
                 .and(new Observations(
                         List.of(), List.of(), List.of(), false, timeline.forcedStopsApartFrom(unverified)))
                 .and(last);
-        return new Collected(all, crashes);
+        return all;
     }
 
     /** A sentence that names the exits and lines which were not taken for crashes; empty if there were none. */
     private String excused() throws IOException {
         List<String> all = failures.excused(processes.excused());
         List<String> different = all.stream().distinct().toList();
-        String rest = different.size() > MOST_EXCUSES ? "; and " + (different.size() - MOST_EXCUSES) + " more." : ".";
+        String rest = different.size() > 6 ? "; and " + (different.size() - 6) + " more." : ".";
         return all.isEmpty()
                 ? ""
                 : different.stream()
-                        .limit(MOST_EXCUSES)
+                        .limit(6)
                         .map(one -> one
                                 + (Collections.frequency(all, one) > 1
                                         ? ", " + Collections.frequency(all, one) + " times"

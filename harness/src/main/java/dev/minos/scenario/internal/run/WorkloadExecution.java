@@ -17,7 +17,9 @@ import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.KeyOutages;
-import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.FinalResults;
+import dev.minos.scenario.internal.verdict.FormerRules;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
@@ -59,7 +61,7 @@ final class WorkloadExecution implements AutoCloseable {
     private @Nullable RunContext context;
     private @Nullable WriteModeClients writers;
     private @Nullable Clients clients;
-    private FinalChecks.@Nullable Findings findings;
+    private @Nullable FinalResults findings;
     private long begunNanos;
     private long endNanos;
     private boolean allStopped;
@@ -140,9 +142,7 @@ final class WorkloadExecution implements AutoCloseable {
                 writeOnceInterval(),
                 new OtherReads(otherReads, run.clock()));
         faults.onEntry(entry -> context().disturb());
-        if (scenario.generated()) {
-            context.runAsEpisode(supervisor.logs()::isDown);
-        }
+        context.follow(run.policy(), supervisor.logs()::isDown);
         writers = new WriteModeClients(run, context);
         SplittableRandom random = new SplittableRandom(run.setup().seed());
         SplittableRandom unused = random.split(); // The first split seeds the faults.
@@ -153,8 +153,7 @@ final class WorkloadExecution implements AutoCloseable {
     private int writeOnceInterval() {
         boolean canShowLoss = (scenario.breaks() || !system.isExternal())
                 && !scenario.timing().endless()
-                && (run.setup().drawn()
-                        || scenario.generated()
+                && (run.policy().alwaysSeeksLostWrites()
                         || ForwardingSystem.find(system, ExactWorkloads.class).isEmpty());
         return canShowLoss ? WriteOnceKeys.USUAL_INTERVAL : WriteOnceKeys.NEVER;
     }
@@ -192,16 +191,21 @@ final class WorkloadExecution implements AutoCloseable {
             MachineLoad machine,
             @Nullable RunningTally tally)
             throws IOException, InterruptedException {
-        FinalChecks.Findings last = Objects.requireNonNull(findings);
-        List<String> untested = isEndedByAnother || (state.hasFailed() && state.isEndedByAnother())
-                ? List.of("another workload ended the run early")
-                : List.of();
-        RunObservations.Collected collected = cluster.collect(
-                Stream.concat(troubles.stream(), ofCluster.stream()).toList(), last.observations());
-        Observations found = collected
-                .observations()
-                .and(Checks.ofUnusedModes(scenario.workload()))
-                .and(new Observations(List.of(), List.of(), untested, false, ""));
+        boolean isCutShort = isEndedByAnother || (state.hasFailed() && state.isEndedByAnother());
+        ClusterFacts facts = cluster.collect();
+        FormerRules.FOUND.put(
+                facts,
+                cluster.former(
+                                Stream.concat(troubles.stream(), ofCluster.stream())
+                                        .toList(),
+                                Objects.requireNonNull(FormerRules.FOUND.remove(findings)))
+                        .and(FormerRules.ofUnusedModes(scenario.workload()))
+                        .and(new Observations(
+                                List.of(),
+                                List.of(),
+                                isCutShort ? List.of("another workload ended the run early") : List.of(),
+                                false,
+                                "")));
         OnlineResult online = checks().finish(allStopped);
         return new Observed(
                 system.voters(),
@@ -209,15 +213,16 @@ final class WorkloadExecution implements AutoCloseable {
                 cluster.timeline().spans(),
                 Stream.concat(cluster.timeline().attempts().stream(), cluster.conditions().excused().stream())
                         .toList(),
-                found,
-                collected.crashes(),
+                facts,
+                Stream.concat(troubles.stream(), ofCluster.stream()).toList(),
+                isCutShort,
                 online,
                 begunNanos,
                 endNanos,
                 linkBytes,
                 machine,
                 tally,
-                last.lost(),
+                Objects.requireNonNull(findings),
                 system.unexplained());
     }
 

@@ -4,15 +4,10 @@ import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.StalenessBound;
-import dev.minos.scenario.Workload;
-import dev.minos.system.Guarantee;
-import dev.minos.system.ReadMode;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The names of a run's checks, and the one rule for how a check ends. */
@@ -41,17 +36,13 @@ public final class Checks {
                         : new Check(name, mode, Check.Status.PASSED, "");
     }
 
-    /** What a check of the whole run found, with its entry in the list. */
-    public static Observations listed(String name, Observations found, @Nullable String obstacle) {
-        return found.and(listing(List.of(of(
-                name,
-                "",
-                found.storeFailures().stream().findFirst().orElse(null),
-                found.untested().stream().findFirst().orElse(obstacle)))));
-    }
-
-    public static Observations listing(List<Check> checks) {
-        return new Observations(List.of(), List.of(), List.of(), false, "", List.of(), checks);
+    public static Note note(Check check) {
+        Effect effect = switch (check.status()) {
+            case PASSED -> Effect.CHECK_PASSED;
+            case NOT_MADE -> Effect.CHECK_NOT_MADE;
+            case FAILED -> Effect.CHECK_FAILED;
+        };
+        return effect.of(check.reason()).about(check.name(), check.mode());
     }
 
     public static boolean hasFailed(Check check) {
@@ -81,22 +72,5 @@ public final class Checks {
         }
         checks.addAll(mode.claims());
         return checks;
-    }
-
-    /** The claims of the system's modes in which no client reads. */
-    public static Observations ofUnusedModes(Workload workload) {
-        List<Check> checks = new ArrayList<>();
-        for (ReadMode mode : workload.systemModes()) {
-            if (!workload.readModes().contains(mode.name())) {
-                Stream.of(
-                                mode.guarantee() == Guarantee.NONE
-                                        ? null
-                                        : mode.guarantee().text(),
-                                mode.maxStaleness() == null ? null : STALENESS_BOUND)
-                        .filter(Objects::nonNull)
-                        .forEach(name -> checks.add(of(name, mode.name(), null, "no client reads in this mode")));
-            }
-        }
-        return listing(checks);
     }
 }

@@ -6,10 +6,10 @@ import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.history.History;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
@@ -68,17 +68,17 @@ public final class Liveness {
                             scenario.timing().recoverWithin(),
                             true,
                             promises,
-                            // Few stores promise to replace a slow leader, so the author of a scenario must ask for it.
-                            scenario.timing().statesRecovery() && !scenario.generated(),
+                            scenario.timing().statesRecovery()
+                                    && RunPolicy.of(scenario).maySetDeadlineForSlowNodes(),
                             HeldLocks.lease(scenario.workload().kind()));
         }
 
         /** The stalls, with the entry of this check. */
-        public Observations listed(Observations stalls) {
+        public Notes listed(Notes stalls) {
             String obstacle = !isAsserted
                     ? "the owner of an external cluster may take it down"
                     : kinds.isEmpty() ? "no group has a client at every node" : null;
-            return Checks.listed(Checks.LIVENESS, stalls, obstacle);
+            return stalls.asCheck(Checks.LIVENESS, obstacle);
         }
     }
 
@@ -97,7 +97,7 @@ public final class Liveness {
     }
 
     /** The stalls of a run that kept its history. */
-    public static Observations of(Observed observed, Workload workload, Rule rule, List<KeyOutage> outages) {
+    public static Notes of(Observed observed, Workload workload, Rule rule, List<KeyOutage> outages) {
         List<FaultTimeline.Span> faults = new ArrayList<>(observed.faults());
         faults.addAll(observed.attempts());
         Liveness liveness = new Liveness(observed.voters(), rule);
@@ -110,7 +110,7 @@ public final class Liveness {
         }
         return Stalls.NONE
                 .and(stalls, rule, observed.machine())
-                .observations()
+                .notes()
                 .and(liveness.undecided(faults, observed.begunNanos(), observed.endNanos()));
     }
 
@@ -210,19 +210,19 @@ public final class Liveness {
     }
 
     /** If only held locks excuse the time since the last write, the run has not shown that they ever expire. */
-    Observations undecided(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
+    Notes undecided(List<FaultTimeline.Span> faults, long knownFromNanos, long nowNanos) {
         long from = Math.max(servedNanos.getOrDefault(Workload.WRITE, nowNanos), knownFromNanos);
         Gap gap = gap(Workload.WRITE, from, nowNanos);
         if (gap.refusals().isEmpty()
                 || owed(faults, from, nowNanos).findAny().isEmpty()
                 || stallsIn(gap, faults, from).findAny().isPresent()) {
-            return Observations.NONE;
+            return Notes.NONE;
         }
         String sentence = String.format(
                 Locale.ROOT,
                 "all locks were held for the last %.1f s, and the run ended before they had to expire",
                 (nowNanos - from) / 1e9);
-        return Observations.of(List.of(), List.of(Clause.Kind.STALL.saying(sentence)));
+        return Notes.of(Effect.UNTESTED.of(Clause.Kind.STALL.saying(sentence)));
     }
 
     private Stream<LivenessViolation> stallsIn(Gap gap, List<FaultTimeline.Span> faults, long knownFromNanos) {

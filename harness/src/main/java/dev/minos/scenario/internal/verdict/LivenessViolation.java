@@ -1,8 +1,7 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
-import java.util.ArrayList;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,17 +18,16 @@ public record LivenessViolation(Clause reason, long fromNanos, long toNanos) {
     }
 
     /** Each is a failure of the store, unless the machine was so overloaded that any store would have been late. */
-    public static Observations observations(List<LivenessViolation> violations, MachineLoad machine) {
-        List<Clause> failures = new ArrayList<>();
-        List<Clause> excused = new ArrayList<>();
-        for (LivenessViolation late : violations) {
-            if (machine.slowdown(late.fromNanos, late.toNanos) >= MachineLoad.TOO_BUSY) {
-                excused.add(late.reason.kind().saying(late.excuse(machine)));
-            } else {
-                failures.add(late.reason);
-            }
-        }
-        return Observations.of(failures, excused).and(excused.isEmpty() ? Observations.NONE : MachineLoad.OVERLOADED);
+    public static Notes judged(List<LivenessViolation> violations, MachineLoad machine) {
+        Notes notes =
+                new Notes(violations.stream().map(late -> late.judged(machine)).toList());
+        return notes.has(Effect.UNTESTED) ? notes.and(MachineLoad.OVERLOADED) : notes;
+    }
+
+    private Note judged(MachineLoad machine) {
+        return machine.slowdown(fromNanos, toNanos) >= MachineLoad.TOO_BUSY
+                ? Effect.UNTESTED.of(reason.kind().saying(excuse(machine)))
+                : Effect.STORE_FAILED.of(reason);
     }
 
     private String excuse(MachineLoad machine) {

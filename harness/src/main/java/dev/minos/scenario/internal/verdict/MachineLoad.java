@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Simulated;
@@ -11,7 +11,6 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -27,13 +26,7 @@ public final class MachineLoad implements AutoCloseable {
      */
     static final double TOO_BUSY = 5;
 
-    static final Observations OVERLOADED = new Observations(
-            List.of(),
-            List.of(),
-            List.of(),
-            false,
-            "",
-            List.of(Clause.Kind.OVERLOADED.saying("this machine was overloaded")));
+    static final Note OVERLOADED = Effect.FACT.of(Clause.Kind.OVERLOADED.saying("this machine was overloaded"));
 
     private static final int WORK_MILLIS = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -101,8 +94,8 @@ public final class MachineLoad implements AutoCloseable {
     }
 
     /** Records an overload between two moments of the run. That alone changes no verdict. */
-    public Observations during(long fromNanos, long toNanos) {
-        return slowdown(fromNanos, toNanos) >= TOO_BUSY ? OVERLOADED : Observations.NONE;
+    public Notes during(long fromNanos, long toNanos) {
+        return slowdown(fromNanos, toNanos) >= TOO_BUSY ? Notes.of(OVERLOADED) : Notes.NONE;
     }
 
     /** How many times as long as on a free machine everything took between two moments of the run; 1 if nobody looked. */

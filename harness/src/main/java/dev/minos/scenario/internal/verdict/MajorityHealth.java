@@ -20,11 +20,11 @@ import java.util.stream.Stream;
  * all talk to each other, in both directions, can go on whatever became of the others. Pure functions, whose {@code nodes}
  * are those that a majority is one of; what befalls others does not count.
  */
-final class MajorityHealth {
+public final class MajorityHealth {
     /** What a process may need until it serves, beside others that start, on a busy machine. */
     static final long STARTING_NANOS = Duration.ofSeconds(15).toNanos();
     /** Within which a majority that is up and connected has a leader again and serves. */
-    static final long SERVING_NANOS = Duration.ofSeconds(3).toNanos();
+    public static final long SERVING_NANOS = Duration.ofSeconds(3).toNanos();
 
     private MajorityHealth() {}
 

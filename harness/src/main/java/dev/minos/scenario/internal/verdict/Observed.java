@@ -1,8 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
-import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.system.UnexplainedResponses;
 import java.util.List;
@@ -14,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param voters the nodes of which a majority is needed
  * @param history empty when it was only counted, in {@code tally}
  * @param attempts at faults that were given up, and other times in which no service is owed
- * @param crashes those in {@code found}, with their symptoms and traces
+ * @param troubles what the testbed or a workload's client could not do
+ * @param isEndedByAnother whether another workload under the same faults ended the run
  * @param begunNanos when clients started; 0 if they never did
  * @param endNanos when clients were told to stop; what came later are the final reads
  * @param linkBytes what nodes have sent each other through the proxies that faults of links are made with
  * @param machine how busy the machine was meanwhile
  * @param tally of a run without end, which keeps no history in memory; null of others
- * @param lostWrites what the final reads prove lost
  * @param unexplained the responses that no rule of the system file explains
  */
 public record Observed(
@@ -28,15 +26,16 @@ public record Observed(
         History history,
         List<FaultTimeline.Span> faults,
         List<FaultTimeline.Span> attempts,
-        Observations found,
-        List<TracedClause> crashes,
+        ClusterFacts cluster,
+        List<String> troubles,
+        boolean isEndedByAnother,
         OnlineResult online,
         long begunNanos,
         long endNanos,
         long linkBytes,
         MachineLoad machine,
         @Nullable RunningTally tally,
-        LostWrites lostWrites,
+        FinalResults finals,
         List<UnexplainedResponses> unexplained) {
     /** Of {@code linkBytes}, where nobody counted, or nothing goes past what was counted. */
     public static final long NOT_COUNTED = -1;
@@ -49,15 +48,16 @@ public record Observed(
                 History.builder().build(),
                 List.of(),
                 List.of(),
-                Observations.NONE,
+                ClusterFacts.none(),
                 List.of(),
+                false,
                 OnlineResult.NONE,
                 0,
                 endNanos,
                 NOT_COUNTED,
                 machine,
                 tally,
-                LostWrites.NONE,
+                FinalResults.NONE,
                 List.of());
     }
 }

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injector;
 import dev.minos.history.History;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
@@ -186,10 +185,10 @@ public final class RunningTally {
     }
 
     /** Where nothing went on although it should have; the first of them. */
-    public synchronized Observations stalls() {
+    public synchronized Notes stalls() {
         stalls = withStalls(liveness.takeEnded(spans(), knownFromNanos));
         return withStalls(liveness.ongoing(spans(), knownFromNanos, latestNanos))
-                .observations()
+                .notes()
                 .and(liveness.undecided(spans(), knownFromNanos, latestNanos));
     }
 

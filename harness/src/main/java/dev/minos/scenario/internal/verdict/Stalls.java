@@ -1,22 +1,21 @@
 package dev.minos.scenario.internal.verdict;
 
-import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the stalls so far mean for the verdict. Only the first few of each kind are kept. */
-record Stalls(List<Clause> failures, List<Clause> excused, List<String> outages, long outageCount) {
+record Stalls(List<Note> failures, List<Note> excused, List<String> outages, long outageCount) {
     static final Stalls NONE = new Stalls(List.of(), List.of(), List.of(), 0);
     private static final int MOST = 10;
 
     Stalls and(List<LivenessViolation> more, Liveness.Rule rule, MachineLoad machine) {
         if (rule.isAsserted()) {
-            Observations judged = LivenessViolation.observations(more, machine);
+            Notes judged = LivenessViolation.judged(more, machine);
             return new Stalls(
-                    first(failures, judged.storeFailureReasons()),
-                    first(excused, judged.untestedReasons()),
+                    first(failures, judged.with(Effect.STORE_FAILED)),
+                    first(excused, judged.with(Effect.UNTESTED)),
                     outages,
                     outageCount);
         }
@@ -24,13 +23,14 @@ record Stalls(List<Clause> failures, List<Clause> excused, List<String> outages,
         return new Stalls(failures, excused, first(outages, sentences), outageCount + more.size());
     }
 
-    Observations observations() {
+    Notes notes() {
         String named = outages.stream().map(outage -> "Outage: " + outage + ".").collect(Collectors.joining(" "));
         long further = outageCount - outages.size();
         String remark = named + (further > 0 ? " Further outages: " + further + "." : "");
-        return Observations.of(failures, excused)
-                .and(excused.isEmpty() ? Observations.NONE : MachineLoad.OVERLOADED)
-                .and(new Observations(List.of(), List.of(), List.of(), false, remark));
+        return new Notes(failures)
+                .and(new Notes(excused))
+                .and(excused.isEmpty() ? Notes.NONE : Notes.of(MachineLoad.OVERLOADED))
+                .and(Notes.remark(remark));
     }
 
     private static <T> List<T> first(List<T> some, List<T> more) {

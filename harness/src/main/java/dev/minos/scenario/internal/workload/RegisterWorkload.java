@@ -62,7 +62,9 @@ public final class RegisterWorkload implements WorkloadProvider, Range.Declared 
         String contested = "k" + run.workload().keys();
         AtomicReference<String> latest = new AtomicReference<>("");
         KeysAtRisk atRisk = new KeysAtRisk(
-                run instanceof ClientContext context && context.isEpisode() ? context::disturbedNanos : () -> -1);
+                run instanceof ClientContext context && context.policy().adaptsTraffic()
+                        ? context::disturbedNanos
+                        : () -> -1);
         return session -> client(run, session, keys, atRisk, new RacingClient(session, contested, latest));
     }
 

@@ -10,6 +10,7 @@ import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.finals.RunContext;
+import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class RateLimiterTest {
             seconds.addAndGet(4);
             assertFalse(context.backsOffFrom("n1"));
 
-            context.runAsEpisode("n3"::equals);
+            context.follow(new RunPolicy(true, true, false), "n3"::equals);
             for (Runnable end : List.<Runnable>of(
                     context::disturb, () -> context.responded("n2", new Request.Write("k0", "v"), ok))) {
                 seconds.addAndGet(4);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.LogRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +67,7 @@ final class CrashScanTest {
                 "Exception in thread \"main\" java.lang.IllegalStateException",
                 "level=error msg=bad n=1",
                 "level=error msg=bad n=2");
-        List<TracedClause> found = List.copyOf(
+        List<Note> found = List.copyOf(
                 scan("n1", "kill").crashes(List.of("n1", "n2", "n3")).values());
         assertEquals(2, found.size(), found::toString);
         assertTrue(
@@ -128,7 +128,7 @@ final class CrashScanTest {
                                 "the log of n1 reports a crash, line 5: panic: né",
                                 "the log of n1 reports a crash, line 7: level=error"),
                         scan.crashes(List.of("n1")).values().stream()
-                                .map(TracedClause::clause)
+                                .map(Note::clause)
                                 .map(Clause::sentence)
                                 .toList(),
                         "after " + written + " bytes");
@@ -139,8 +139,7 @@ final class CrashScanTest {
     @Test
     void aCrashKeepsTheKeysThatEarlierReleasesGaveIt() throws IOException {
         log("n1", "panic: no index.");
-        List<TracedClause> found =
-                new ArrayList<>(scan("n1").crashes(List.of("n1")).values());
+        List<Note> found = new ArrayList<>(scan("n1").crashes(List.of("n1")).values());
         found.addAll(scan("n1").ended("n1", 2));
         assertEquals(
                 List.of(List.of("crash/panic: no index.", "crash/panic: no index")),
@@ -166,7 +165,7 @@ final class CrashScanTest {
                 List.of("panic: the log has a gap"),
                 new CrashScan(nodes, RULES, node -> events)
                         .crashes(List.of("n1")).values().stream()
-                                .map(TracedClause::clause)
+                                .map(Note::clause)
                                 .map(Clause::logged)
                                 .toList());
     }
@@ -178,8 +177,7 @@ final class CrashScanTest {
                 IntStream.rangeClosed(1, 21)
                         .mapToObj(i -> "panic: " + "no ".repeat(i))
                         .toArray(String[]::new));
-        List<TracedClause> found =
-                List.copyOf(scan("db-a").crashes(List.of("db-a")).values());
+        List<Note> found = List.copyOf(scan("db-a").crashes(List.of("db-a")).values());
         assertTrue(StoreFailures.kinds(found, nodes).stream()
                 .anyMatch(kind -> kind.key().equals("failure/a log reports more crashes than were read")));
     }

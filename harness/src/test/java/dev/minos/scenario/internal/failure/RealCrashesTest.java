@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.internal.life.ExitRule;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.LogRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -252,8 +252,7 @@ final class RealCrashesTest {
             }
         }
         CrashScan scan = new CrashScan(nodes, RULES, node -> events);
-        List<TracedClause> failures =
-                new ArrayList<>(scan.crashes(List.of("n1")).values());
+        List<Note> failures = new ArrayList<>(scan.crashes(List.of("n1")).values());
         excused = new ArrayList<>(scan.excused());
         for (var exit : ExitRule.ofExits(events).entrySet()) {
             if (exit.getValue().isCrash()) {

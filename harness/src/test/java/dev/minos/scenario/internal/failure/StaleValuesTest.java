@@ -1,13 +1,10 @@
 package dev.minos.scenario.internal.failure;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
-import dev.minos.scenario.Clause;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class StaleValuesTest {
@@ -20,13 +17,6 @@ final class StaleValuesTest {
         assertFalse(isStale("wa wb ra wc rc"), "overwritten before the next read");
         assertFalse(isStale("wa wb ra wb rb"), "written again");
         assertFalse(isStale("wa rx ra"), "invented");
-    }
-
-    @Test
-    void theClauseOfAnEarlierKeyNamesItsMode() {
-        Clause.Kind changed = Clause.Kind.CHANGED_KEY;
-        assertEquals(Optional.of("m"), StaleValues.modeOf(changed.saying(StaleValues.ofEarlierKey("m") + "k0")));
-        assertEquals(Optional.empty(), StaleValues.modeOf(changed.saying("a key of an earlier episode was lost: k0")));
     }
 
     /** Each word is a write or a read, followed by its value. */

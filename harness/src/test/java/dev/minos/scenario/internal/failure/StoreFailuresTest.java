@@ -8,13 +8,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.EarlierReleases;
+import dev.minos.scenario.internal.result.Limits;
 import dev.minos.scenario.internal.result.RunFiles;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoreFailuresTest {
     private static FailureKind exit(String lastLine) {
         String sentence = "node n1 crashed with exit code 1 (the end of its log: " + lastLine + ")";
-        return StoreFailures.kinds(List.of(new TracedClause(EarlierReleases.failure(sentence))), Path.of("nodes"))
+        return StoreFailures.kinds(List.of(Effect.STORE_FAILED.of(EarlierReleases.failure(sentence))), Path.of("nodes"))
                 .get(0);
     }
 
@@ -41,7 +44,7 @@ final class StoreFailuresTest {
     private static String releasedKeyAfter(String log, Path nodes) throws IOException {
         Files.writeString(Files.createDirectories(nodes.resolve("n1")).resolve("node.log"), log);
         return StoreFailures.kinds(
-                        List.of(new TracedClause(new Clause(Clause.Kind.EXIT, "reworded", "n1", 1, ""))), nodes)
+                        List.of(Effect.STORE_FAILED.of(new Clause(Clause.Kind.EXIT, "reworded", "n1", 1, ""))), nodes)
                 .get(0)
                 .releasedKeys()
                 .get(0);
@@ -95,7 +98,7 @@ final class StoreFailuresTest {
     }
 
     private static String key(Clause failure) {
-        return StoreFailures.kinds(List.of(new TracedClause(failure)), Path.of("nodes"))
+        return StoreFailures.kinds(List.of(Effect.STORE_FAILED.of(failure)), Path.of("nodes"))
                 .get(0)
                 .key();
     }
@@ -113,6 +116,33 @@ final class StoreFailuresTest {
 
         observations.remove("reasons");
         assertEquals("diverged", storedKey(run, observations));
+    }
+
+    @Test
+    void aStaleKeyOfAnEarlierEpisodeIsKnownByItsSymptomAndInAnOldFileByItsSentence(@TempDir Path run)
+            throws IOException {
+        Clause stale = Clause.Kind.CHANGED_KEY.saying("a key of an earlier episode was stale in m reads: k0");
+        ObjectNode observations = (ObjectNode) RunFiles.fields(Observations.of(List.of(stale), List.of()));
+        assertEquals("m/order/stale-read", storedKey(run, observations));
+
+        observations.putArray("storeFailures").add("reworded");
+        observations.withObject("/reasons/0").put("sentence", "reworded");
+        assertEquals("lost-writes", storedKey(run, observations));
+
+        observations.withObject("/reasons/0").put("symptom", "m/order/stale-read");
+        assertEquals("m/order/stale-read", storedKey(run, observations));
+    }
+
+    @Test
+    void rewordingAFailureWithASymptomKeepsItsKey() {
+        Note missed = Limits.parse("msgs-per-op=30")
+                .judge(Map.of("servers-msgs-per-op", 31), null)
+                .all()
+                .get(0);
+        Note reworded = Effect.STORE_FAILED.of("too many messages").withSymptom(missed.symptom());
+        assertEquals(
+                "failure/limit missed",
+                StoreFailures.kinds(List.of(reworded), Path.of("nodes")).get(0).key());
     }
 
     /** A record pattern in a user's program names every component. */

@@ -17,7 +17,9 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -144,7 +146,7 @@ final class FinalChecksTest {
                     Set.of(),
                     isEpisodeWithLoss ? Duration.ofHours(1) : Duration.ofMillis(300));
             if (isEpisodeWithLoss) {
-                shift.runAsEpisode(node -> false);
+                shift.follow(new RunPolicy(true, true, false), node -> false);
             }
             try (Clients clients = Clients.start(shift, new SplittableRandom(1))) {
                 assertTrue(clients.stop(Duration.ofSeconds(30)));
@@ -158,7 +160,7 @@ final class FinalChecksTest {
                         new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
                 RunFacts run =
                         new RunFacts(SCENARIO, setup, new RunDirectory(directory), Instant.EPOCH, System::nanoTime);
-                FinalChecks.Findings all = new FinalChecks(
+                FinalResults all = new FinalChecks(
                                 run,
                                 shift,
                                 new Supervisor(store.cluster()),
@@ -166,7 +168,8 @@ final class FinalChecksTest {
                                 MachineLoad.of(store, System::nanoTime))
                         .run(clients);
                 lost = all.lost();
-                Observations found = all.observations();
+                Observations found =
+                        all.judged(true, new MachineLoad(System::nanoTime)).observations();
                 statuses = found.checks().stream().map(Check::status).toList();
                 return found.storeFailures();
             }

@@ -9,11 +9,11 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.verdict.Notes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,13 +60,6 @@ final class LateDeliveryTest {
         return Verdicts.of(
                 List.of(mode),
                 new RunRecord(
-                        Observations.NONE,
-                        LostWrites.NONE,
-                        OnlineResult.NONE,
-                        20,
-                        List.of(faults),
-                        List.of(),
-                        conditions,
-                        List.of()));
+                        Notes.NONE, LostWrites.NONE, OnlineResult.NONE, 20, List.of(faults), List.of(), conditions));
     }
 }

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
 import dev.minos.scenario.internal.finals.RunContext;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -98,7 +99,8 @@ final class SettledKeysTest {
         data.put("k0", late);
         assertEquals(Rereads.NONE, episode());
         data.put("k0", late.substring(0, 255));
-        assertTrue(episode().violations().get(0).contains("damaged value late: truncated to 255 of 500 bytes"));
+        assertTrue(
+                episode().violations().get(0).sentence().contains("damaged value late: truncated to 255 of 500 bytes"));
     }
 
     @Test
@@ -117,9 +119,11 @@ final class SettledKeysTest {
         episode(WRITE);
         laggingMode = "consistent";
         lag = 1;
-        assertTrue(episode().violations().get(0).contains("was stale in consistent reads"));
+        Note stale = episode().violations().get(0);
+        assertTrue(stale.sentence().contains("was stale in consistent reads"));
+        assertEquals("consistent/order/stale-read", stale.symptom());
         data.clear();
-        assertTrue(episode().violations().get(0).contains("was lost"));
+        assertTrue(episode().violations().get(0).sentence().contains("was lost"));
     }
 
     @Test
@@ -129,7 +133,7 @@ final class SettledKeysTest {
         assertEquals(
                 List.of("a key of an earlier episode came back after its deletion: k0 had no value at the end of e1 and"
                         + " has not been written since, but a consistent read at n1 returns \"a\""),
-                episode().violations());
+                episode().violations().stream().map(Note::sentence).toList());
     }
 
     @Test
@@ -168,7 +172,7 @@ final class SettledKeysTest {
         episode(WRITE);
         lag = 1;
         behind = "invented";
-        assertTrue(episode().violations().get(0).endsWith("a stale read returns \"invented\""));
+        assertTrue(episode().violations().get(0).sentence().endsWith("a stale read returns \"invented\""));
     }
 
     @Test

@@ -10,7 +10,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.failure.StoreFailures;
 import dev.minos.scenario.internal.result.EarlierReleases;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -205,7 +205,7 @@ final class ShrinkingTest {
         return StoreFailures.kinds(
                 Stream.of(sentences)
                         .map(EarlierReleases::failure)
-                        .map(TracedClause::new)
+                        .map(Effect.STORE_FAILED::of)
                         .toList(),
                 Path.of("nodes"));
     }

@@ -8,6 +8,7 @@ import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.reach.KeyOutages;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
@@ -63,9 +64,7 @@ final class HeldLocksTest {
                         .isEmpty(),
                 name);
         assertEquals(
-                expected.equals("unknown"),
-                !liveness.undecided(faults, 0, end).untested().isEmpty(),
-                name);
+                expected.equals("unknown"), liveness.undecided(faults, 0, end).has(Effect.UNTESTED), name);
     }
 
     @ParameterizedTest
@@ -77,7 +76,7 @@ final class HeldLocksTest {
             Reply reply = i % freedAt == 0 ? Reply.ok(null, i, "n1") : Reply.fail(Reply.MISMATCH, "n1");
             tally.completed("write", reply, i * TICK, i * TICK + 1);
         }
-        assertEquals(stalls, tally.stalls().storeFailures().size());
+        assertEquals(stalls, tally.stalls().observations().storeFailures().size());
     }
 
     @ParameterizedTest

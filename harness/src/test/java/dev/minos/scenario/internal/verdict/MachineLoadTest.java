@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +26,9 @@ final class MachineLoadTest {
             machine.add(201, 20);
             assertEquals(4, machine.slowdown(100, 200));
             assertEquals(1, machine.slowdown(101, 149));
-            Observations found = LivenessViolation.observations(List.of(LATE), machine);
-            assertEquals(List.of(LATE.sentence()), found.storeFailures());
-            assertEquals(List.of(), found.untested());
+            Notes found = LivenessViolation.judged(List.of(LATE), machine);
+            assertEquals(List.of(LATE.sentence()), found.sentences(Effect.STORE_FAILED));
+            assertEquals(List.of(), found.sentences(Effect.UNTESTED));
         }
     }
 
@@ -49,13 +49,13 @@ final class MachineLoadTest {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
             machine.add(100, 1);
             machine.add(200, 12);
-            Observations few = Observations.of(List.of(), List.of(Clause.Kind.TOO_FEW_READS.saying("only 2 reads")));
+            Notes few = Notes.of(Effect.UNTESTED.of(Clause.Kind.TOO_FEW_READS.saying("only 2 reads")));
             assertFalse(isUnknownFromOverload(few.and(machine.during(0, 100))));
             assertTrue(isUnknownFromOverload(few.and(machine.during(100, 200))));
         }
     }
 
-    private static boolean isUnknownFromOverload(Observations seen) {
+    private static boolean isUnknownFromOverload(Notes seen) {
         return Verdicts.of(List.of(), RunRecord.NONE.with(seen)).isUnknownFromOverload();
     }
 
@@ -63,13 +63,14 @@ final class MachineLoadTest {
     void onABusyMachineItIsUnknown() {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
             machine.add(150, 12);
-            Observations found = LivenessViolation.observations(List.of(LATE), machine);
-            assertEquals(List.of(), found.storeFailures());
-            assertTrue(found.untested().get(0).endsWith("12 times slower than when idle"), found::toString);
-            assertTrue(isUnknownFromOverload(found));
+            Notes found = LivenessViolation.judged(List.of(LATE), machine);
+            assertEquals(List.of(), found.sentences(Effect.STORE_FAILED));
             assertTrue(
-                    isUnknownFromOverload(new Stalls(List.of(), found.untestedReasons(), List.of(), 0).observations()));
-            assertFalse(isUnknownFromOverload(found.and(Observations.of(List.of(LATE.reason()), List.of()))));
+                    found.sentences(Effect.UNTESTED).get(0).endsWith("12 times slower than when idle"),
+                    found::toString);
+            assertTrue(isUnknownFromOverload(found));
+            assertTrue(isUnknownFromOverload(new Stalls(List.of(), found.with(Effect.UNTESTED), List.of(), 0).notes()));
+            assertFalse(isUnknownFromOverload(found.and(Effect.STORE_FAILED.of(LATE.reason()))));
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.NodeRow;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class NodesSection {
                         Markup.of("<section><h2>Crash points and disk faults</h2><ul>{}</ul></section>", faults)));
     }
 
-    private static Markup trace(TracedClause crash) {
+    private static Markup trace(Note crash) {
         return Markup.of(
                 "<section><h2>The log of {} at its crash</h2><pre class=\"crash-log\">{}</pre></section>",
                 crash.clause().node(),

@@ -10,7 +10,7 @@ import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.CrashScan;
-import dev.minos.scenario.internal.verdict.TracedClause;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.ReadMode;
@@ -172,7 +172,7 @@ public final class ProbeCommand implements Callable<Integer> {
         system.fetchLogs();
         if (system.crashes().isEmpty()) {
             List<ProcessEvent> operations = List.of(new ProcessEvent(ProcessEvent.Kind.FAULT_HERE, 0, 0, 0, "admin"));
-            Collection<TracedClause> lines = new CrashScan(directory.nodes(), system.logRules(), node -> operations)
+            Collection<Note> lines = new CrashScan(directory.nodes(), system.logRules(), node -> operations)
                     .crashes(system.nodes())
                     .values();
             if (lines.isEmpty()) {

@@ -88,8 +88,9 @@ final class ReplicatedTest {
         assertEquals(limits, Limits.parse(limits.text()));
         Map<String, Number> figures =
                 Map.of("servers-msgs-per-op", 30, "stable-latency-p50-ms", 399, "stable-latency-max-ms", 1200);
-        assertEquals(2, limits.judge(figures, null).storeFailures().size());
-        Observations busy = limits.judge(figures, "The machine was busy.");
+        assertEquals(
+                2, limits.judge(figures, null).observations().storeFailures().size());
+        Observations busy = limits.judge(figures, "The machine was busy.").observations();
         assertEquals(List.of("limit missed: msgs-per-op is 30, not under 30"), busy.storeFailures());
         assertEquals(1, busy.untested().size());
         assertTrue(busy.remark().startsWith("Limits met: median-latency is 399 ms, under 400 ms."), busy::remark);

@@ -1,0 +1,75 @@
+package dev.minos.scenario.internal.rule;
+
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The rules on whether the testbed did what the scenario asks for. */
+final class FaultRules {
+    private FaultRules() {}
+
+    static Notes tookEffect(FinishedRun run) {
+        return new Notes(unverified(run).stream()
+                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
+                .map(Effect.UNTESTED::of)
+                .toList());
+    }
+
+    private static List<String> unverified(FinishedRun run) {
+        FaultTimeline timeline = run.cluster().timeline();
+        List<String> unverified = new ArrayList<>();
+        boolean othersSuffice =
+                run.policy().toleratesUnverifiedFaults() && !timeline.spans().isEmpty();
+        if (!othersSuffice && !run.isStopped()) {
+            unverified.addAll(timeline.unshown());
+        }
+        if (!run.policy().toleratesSkippedFaults()) {
+            timeline.skipped().stream().distinct().forEach(unverified::add);
+        } else if (timeline.metNothing()) {
+            unverified.add("none of the faults took effect");
+        }
+        if (run.scenario().breaks() && run.traffic().windows().isEmpty()) {
+            unverified.add("no fault took effect");
+        }
+        return unverified;
+    }
+
+    /** A node that cannot start again is the store's failure, although its fault could not be healed. */
+    static Notes testbed(FinishedRun run) {
+        if (run.isStopped()) {
+            return Notes.NONE;
+        }
+        ClusterFacts cluster = run.cluster();
+        List<String> down = List.of();
+        if (cluster.missedRecovery()) {
+            down = cluster.nodes();
+        } else if (!cluster.crashes().found().isEmpty()) {
+            down = cluster.crashes().exited();
+        }
+        return Effect.TESTBED_FAILED
+                .ofAll(run.observed().troubles())
+                .and(Effect.TESTBED_FAILED.ofAll(cluster.timeline().unhealedApartFrom(down)))
+                .and(new Notes(run.observed().finals().notes().with(Effect.TESTBED_FAILED)));
+    }
+
+    /** What the scenario says must arise in the run. */
+    static Notes purpose(FinishedRun run) {
+        ClusterFacts cluster = run.cluster();
+        List<String> missed = new ArrayList<>(cluster.missedConditions());
+        if (cluster.missedSecondBuild() && !run.isStopped()) {
+            missed.add("no node was seen to run the second build");
+        }
+        cluster.missingEvidence().forEach(words -> missed.add("no node's log contains '" + words + "'"));
+        return Effect.UNTESTED.ofAll(missed);
+    }
+
+    static Notes forcedStops(FinishedRun run) {
+        return run.hasHistory()
+                ? Notes.remark(run.cluster().timeline().forcedStopsApartFrom(unverified(run)))
+                : Notes.NONE;
+    }
+}

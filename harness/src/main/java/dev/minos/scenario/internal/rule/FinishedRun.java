@@ -1,0 +1,80 @@
+package dev.minos.scenario.internal.rule;
+
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.RunConditions;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Window;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.result.RunRecord;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.scenario.internal.verdict.Observed;
+import dev.minos.scenario.internal.verdict.RunPolicy;
+import dev.minos.scenario.internal.verdict.RunningTally;
+import dev.minos.scenario.internal.verdict.Traffic;
+import dev.minos.scenario.internal.verdict.TrafficCount;
+import dev.minos.system.internal.spi.Promises;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** All that the rules may look at. It is complete before any of them runs, so none of them reads a file or asks a node. */
+public record FinishedRun(
+        Scenario scenario,
+        RunPolicy policy,
+        Observed observed,
+        Circumstances circumstances,
+        List<ModeResult> modes,
+        Traffic traffic,
+        boolean interrupted) {
+    /**
+     * What is known of the system and the machine.
+     *
+     * @param declared the store's own promises, without those to which the scenario holds it
+     * @param latencyWarning a sentence on why the latencies are those of the machine; null if they are not
+     * @param silentLinks a sentence on the links that carried nothing after they were healed; may be empty
+     */
+    public record Circumstances(
+            Liveness.Rule liveness,
+            Promises declared,
+            RunConditions conditions,
+            List<Liveness.KeyOutage> outages,
+            @Nullable String latencyWarning,
+            String silentLinks) {}
+
+    public static Traffic traffic(Workload workload, Observed observed) {
+        RunningTally tally = observed.tally();
+        Traffic traffic = tally == null
+                ? TrafficCount.of(
+                        observed.history(), observed.voters(), observed.faults(), workload, observed.endNanos())
+                : tally.traffic();
+        return traffic.until(observed.online().stop());
+    }
+
+    ClusterFacts cluster() {
+        return observed.cluster();
+    }
+
+    boolean hasHistory() {
+        return observed.tally() == null;
+    }
+
+    /** Whether a signal has ended a run that has no other end. */
+    boolean isStopped() {
+        return interrupted && policy.endsBySignal();
+    }
+
+    /** What {@code verdict.json} keeps of the run. */
+    public RunRecord record(Notes notes) {
+        return new RunRecord(
+                notes,
+                observed.finals().lost(),
+                observed.online(),
+                traffic.whole().values().stream()
+                        .mapToLong(Window.Counts::invocations)
+                        .sum(),
+                traffic.windows(),
+                observed.unexplained(),
+                circumstances.conditions());
+    }
+}

@@ -1,0 +1,74 @@
+package dev.minos.scenario.internal.rule;
+
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.failure.BeyondPromise;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.FinalResults;
+import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.scenario.internal.verdict.Observed;
+import dev.minos.scenario.internal.verdict.RunningTally;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The rules on whether the store served and recovered in time. */
+final class ServiceRules {
+    private ServiceRules() {}
+
+    /** If the final checks then pass, the run has still left out the rest of its faults. */
+    static Notes recovery(FinishedRun run) {
+        Notes last = finalChecks(run).and(WorkloadRules.writeModes(run));
+        boolean isExplained = run.isStopped() || last.has(Effect.STORE_FAILED) || last.has(Effect.UNTESTED);
+        return run.cluster().missedRecovery() && !isExplained
+                ? Notes.of(
+                        Effect.UNTESTED.of("the cluster took too long to recover from a fault, so the run ended early"))
+                : Notes.NONE;
+    }
+
+    static Notes finalChecks(FinishedRun run) {
+        Observed observed = run.observed();
+        return observed.finals().judged(run.circumstances().liveness().isAsserted(), observed.machine());
+    }
+
+    static Notes summary(FinishedRun run) {
+        RunningTally tally = run.observed().tally();
+        return tally == null ? Notes.NONE : Notes.remark(tally.text() + ".");
+    }
+
+    static Notes liveness(FinishedRun run) {
+        Observed observed = run.observed();
+        Liveness.Rule rule = run.circumstances().liveness();
+        RunningTally tally = observed.tally();
+        if (tally != null) {
+            return rule.listed(tally.stalls());
+        }
+        if (observed.begunNanos() == 0 || (run.interrupted() && rule.isAsserted())) {
+            return Notes.NONE.asCheck(Checks.LIVENESS, FinalResults.INTERRUPTED);
+        }
+        return rule.listed(Liveness.of(
+                observed, run.scenario().workload(), rule, run.circumstances().outages()));
+    }
+
+    static Notes overload(FinishedRun run) {
+        Observed observed = run.observed();
+        return observed.machine().during(observed.begunNanos(), observed.endNanos());
+    }
+
+    /** Links also fall silent in a healthy cluster, after a failover, so they are named only where they may be the cause. */
+    static Notes silentLinks(FinishedRun run, Notes earlier) {
+        boolean matters = !run.observed().finals().lost().isEmpty()
+                || Stream.of(Clause.Kind.DIVERGED, Clause.Kind.NO_RECOVERY, Clause.Kind.STALL)
+                        .anyMatch(earlier::has);
+        return matters ? Notes.remark(run.circumstances().silentLinks()) : Notes.NONE;
+    }
+
+    /** The online check does not tell a lost value from an invented one, so no promise is cited for its violations. */
+    static Notes promises(FinishedRun run, Notes earlier) {
+        return new BeyondPromise(
+                        run.scenario(),
+                        run.circumstances().declared(),
+                        run.observed().voters().size())
+                .decide(run.hasHistory() ? run.modes() : List.of(), run.record(earlier));
+    }
+}

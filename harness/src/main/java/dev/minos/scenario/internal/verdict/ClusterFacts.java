@@ -1,0 +1,35 @@
+package dev.minos.scenario.internal.verdict;
+
+import java.util.List;
+
+/**
+ * What the processes, logs and faults of a run showed by its end. Only the rules say what that means.
+ *
+ * @param lostNodes those that cannot run with their damaged files
+ * @param missedConditions a clause for each condition of the scenario that did not arise
+ * @param missingEvidence what the scenario requires of the logs, and none has
+ * @param missedRecovery whether the cluster missed its deadline after a fault, which ends the faults
+ */
+public record ClusterFacts(
+        List<String> nodes,
+        FaultTimeline timeline,
+        Crashes crashes,
+        List<String> lostNodes,
+        List<String> missedConditions,
+        boolean missedSecondBuild,
+        List<String> missingEvidence,
+        boolean missedRecovery) {
+    /**
+     * @param exited the nodes that have ended by themselves
+     * @param excused a clause for each exit, and for the lines of each node, that were not taken for crashes
+     * @param areWatched false for an external cluster
+     */
+    public record Crashes(List<Note> found, List<String> exited, List<String> excused, boolean areWatched) {}
+
+    /** Of a cluster that never served. */
+    static ClusterFacts none() {
+        Crashes crashes = new Crashes(List.of(), List.of(), List.of(), true);
+        return new ClusterFacts(
+                List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.minos.scenario.internal.verdict;
+
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import java.util.List;
+
+/**
+ * What the final checks have found, before a missed deadline is judged.
+ *
+ * @param checks those that the verdict lists, whatever they found
+ * @param whyNotEnded why a check without a note was not made
+ * @param fromNanos when they began, on the run's clock
+ * @param toNanos when the last deadline was missed
+ */
+public record FinalResults(
+        Notes notes, LostWrites lost, List<String> checks, String whyNotEnded, long fromNanos, long toNanos) {
+    public static final String INTERRUPTED = "the run was interrupted";
+
+    /** Of a cluster that never served. */
+    static final FinalResults NONE = new FinalResults(Notes.NONE, LostWrites.NONE, List.of(), INTERRUPTED, 0, 0);
+
+    /** @param owesService false if the cluster's owner may have taken it down, so that being late proves nothing */
+    public Notes judged(boolean owesService, MachineLoad machine) {
+        Notes judged = Notes.NONE;
+        for (String check : checks) {
+            Notes own = new Notes(notes.all().stream()
+                    .filter(note -> note.check().equals(check))
+                    .toList());
+            Notes found = late(own.with(Effect.LATE), owesService, machine)
+                    .and(new Notes(own.with(Effect.STORE_FAILED)))
+                    .and(new Notes(own.with(Effect.UNTESTED)));
+            if (check.equals(Checks.DURABILITY) && !lost.isEmpty()) {
+                found = found.and(Effect.CHECK_FAILED.of(lost.sentence()));
+            }
+            String obstacle = own.sentences(Effect.CHECK_NOT_MADE).stream()
+                    .findFirst()
+                    .orElse(own.has(Effect.CHECK_PASSED) ? null : whyNotEnded);
+            judged = judged.and(found.asCheck(check, obstacle));
+        }
+        return judged;
+    }
+
+    private Notes late(List<Note> late, boolean owesService, MachineLoad machine) {
+        if (!owesService) {
+            return Effect.UNTESTED.ofAll(late.stream()
+                    .map(note -> "the final checks of the external cluster did not pass: " + note.sentence())
+                    .toList());
+        }
+        return LivenessViolation.judged(
+                late.stream()
+                        .map(note -> new LivenessViolation(note.clause(), fromNanos, toNanos))
+                        .toList(),
+                machine);
+    }
+}

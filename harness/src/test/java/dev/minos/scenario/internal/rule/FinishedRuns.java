@@ -1,0 +1,84 @@
+package dev.minos.scenario.internal.rule;
+
+import dev.minos.history.History;
+import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.RunConditions;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.FinalResults;
+import dev.minos.scenario.internal.verdict.Liveness;
+import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.scenario.internal.verdict.Observed;
+import dev.minos.scenario.internal.verdict.RunPolicy;
+import dev.minos.scenario.internal.verdict.Traffic;
+import dev.minos.system.internal.spi.Promises;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Builds a finished run in which nothing is wrong but what a test sets. */
+public final class FinishedRuns {
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+    private final Scenario scenario;
+    private final Traffic traffic;
+    final FaultTimeline timeline = new FaultTimeline(false);
+    boolean drawn;
+    boolean interrupted;
+    List<Note> crashes = List.of();
+    List<String> lostNodes = List.of();
+    boolean missedRecovery;
+    Notes finals = Notes.NONE;
+
+    private FinishedRuns(Scenario scenario, Traffic traffic) {
+        this.scenario = scenario;
+        this.traffic = traffic;
+    }
+
+    public static FinishedRuns of(Scenario scenario, Traffic traffic) {
+        return new FinishedRuns(scenario, traffic);
+    }
+
+    /** The notes of all rules. */
+    public Notes judged() {
+        ClusterFacts cluster = new ClusterFacts(
+                NODES,
+                timeline,
+                new ClusterFacts.Crashes(crashes, List.of(), List.of(), true),
+                lostNodes,
+                List.of(),
+                false,
+                List.of(),
+                missedRecovery);
+        FinalResults last =
+                new FinalResults(finals, LostWrites.NONE, List.of(Checks.CONVERGENCE), "it was left out", 0, 1);
+        Observed observed = new Observed(
+                NODES,
+                History.builder().build(),
+                List.of(),
+                List.of(),
+                cluster,
+                List.of(),
+                false,
+                OnlineResult.NONE,
+                1,
+                2,
+                Observed.NOT_COUNTED,
+                new MachineLoad(() -> 0),
+                null,
+                last,
+                List.of());
+        Liveness.Rule liveness =
+                new Liveness.Rule(Set.of(Workload.WRITE), Duration.ofSeconds(10), true, Promises.DEFAULT);
+        FinishedRun.Circumstances around =
+                new FinishedRun.Circumstances(liveness, Promises.DEFAULT, RunConditions.NONE, List.of(), null, "");
+        return RunRules.judge(new FinishedRun(
+                scenario, RunPolicy.of(scenario, drawn), observed, around, List.of(), traffic, interrupted));
+    }
+}
