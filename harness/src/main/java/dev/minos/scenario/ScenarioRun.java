@@ -294,7 +294,6 @@ public final class ScenarioRun {
         FinishedRun run =
                 new FinishedRun(scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted());
         RunVerdict verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
-        FormerAssembly.compare(run, verdict);
         String remark = verdict.conclusion() == Conclusion.EXPECTED
                 ? missedClients(observed)
                 : disks.remark(verdict.sentence());

@@ -4,7 +4,6 @@ import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.History;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.output.RunFacts;
@@ -12,9 +11,6 @@ import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Rereads;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.FinalResults;
-import dev.minos.scenario.internal.verdict.FormerRules;
-import dev.minos.scenario.internal.verdict.Liveness;
-import dev.minos.scenario.internal.verdict.LivenessViolation;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
@@ -27,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,9 +173,7 @@ public record FinalChecks(
         List<WriteModeResult> ofModes = new ArrayList<>(all.lost().modes());
         modes.stream().skip(ofModes.size()).map(WriteModeCheck::unchecked).forEach(ofModes::add);
         LostWrites lost = new LostWrites(all.lost().keys(), ofModes);
-        FinalResults results = new FinalResults(new Notes(all.all()), lost, listed, whyNotEnded, fromNanos, toNanos);
-        FormerRules.FOUND.put(results, former(all, whyNotEnded, fromNanos, toNanos));
-        return results;
+        return new FinalResults(new Notes(all.all()), lost, listed, whyNotEnded, fromNanos, toNanos);
     }
 
     private Results recover(Recovery recovery) throws IOException, InterruptedException {
@@ -231,55 +224,5 @@ public record FinalChecks(
                 .and(Results.of(Checks.OTHER_READS, read.violations()))
                 .and(Results.of(
                         Checks.OTHER_READS, Effect.UNTESTED.ofAll(read.unread()).all()));
-    }
-
-    private Observations former(Results all, String whyNotEnded, long fromNanos, long toNanos) {
-        Observations listed = Observations.NONE;
-        for (String check : Stream.concat(TIMED.stream(), Stream.of(Checks.OTHER_READS, Checks.DURABILITY))
-                .toList()) {
-            Observations found = judged(reasons(all, check, Effect.LATE).stream()
-                            .map(reason -> new LivenessViolation(reason, fromNanos, toNanos))
-                            .toList())
-                    .and(Observations.of(
-                            reasons(all, check, Effect.STORE_FAILED), reasons(all, check, Effect.UNTESTED)));
-            String obstacle = reasons(all, check, Effect.CHECK_NOT_MADE).stream()
-                    .map(Clause::sentence)
-                    .findFirst()
-                    .orElse(all.hasPassed(check) ? null : whyNotEnded);
-            if (check.equals(Checks.DURABILITY) && !all.lost().isEmpty()) {
-                // The verdict decides whether the scenario allows the loss.
-                listed = listed.and(found)
-                        .and(FormerRules.listing(
-                                List.of(Checks.of(check, "", all.lost().sentence(), null))));
-            } else if (!check.equals(Checks.OTHER_READS)
-                    || context.otherReads().hasReads()
-                    || !found.equals(Observations.NONE)) {
-                listed = listed.and(FormerRules.listed(check, found, obstacle));
-            }
-        }
-        List<WriteModeResult> ofModes = new ArrayList<>(all.lost().modes());
-        modes.stream().skip(ofModes.size()).map(WriteModeCheck::unchecked).forEach(ofModes::add);
-        return listed.and(FormerRules.observations(ofModes))
-                .and(new Observations(
-                        List.of(), new Notes(all.all()).sentences(Effect.TESTBED_FAILED), List.of(), false, ""));
-    }
-
-    /** The owner of an external cluster may have taken nodes down or cut them off, so being late proves nothing there. */
-    private Observations judged(List<LivenessViolation> late) {
-        return Liveness.Rule.of(facts.scenario(), context.system()).isAsserted()
-                ? LivenessViolation.judged(late, machine).observations()
-                : Observations.of(
-                        List.of(),
-                        late.stream()
-                                .map(check -> Clause.Kind.OTHER.saying(
-                                        "the final checks of the external cluster did not pass: " + check.sentence()))
-                                .toList());
-    }
-
-    private static List<Clause> reasons(Results all, String check, Effect effect) {
-        return all.all().stream()
-                .filter(one -> one.check().equals(check) && one.effect() == effect)
-                .map(Note::clause)
-                .toList();
     }
 }

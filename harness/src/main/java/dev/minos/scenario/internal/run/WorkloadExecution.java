@@ -5,7 +5,6 @@ import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.Outcome;
 import dev.minos.history.RecordedEvent;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.Clients;
@@ -19,7 +18,6 @@ import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FinalResults;
-import dev.minos.scenario.internal.verdict.FormerRules;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Observed;
@@ -193,19 +191,6 @@ final class WorkloadExecution implements AutoCloseable {
             throws IOException, InterruptedException {
         boolean isCutShort = isEndedByAnother || (state.hasFailed() && state.isEndedByAnother());
         ClusterFacts facts = cluster.collect();
-        FormerRules.FOUND.put(
-                facts,
-                cluster.former(
-                                Stream.concat(troubles.stream(), ofCluster.stream())
-                                        .toList(),
-                                Objects.requireNonNull(FormerRules.FOUND.remove(findings)))
-                        .and(FormerRules.ofUnusedModes(scenario.workload()))
-                        .and(new Observations(
-                                List.of(),
-                                List.of(),
-                                isCutShort ? List.of("another workload ended the run early") : List.of(),
-                                false,
-                                "")));
         OnlineResult online = checks().finish(allStopped);
         return new Observed(
                 system.voters(),
