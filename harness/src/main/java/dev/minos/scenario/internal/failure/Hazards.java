@@ -23,18 +23,6 @@ import java.util.stream.Stream;
 
 /** Which faults may cost a cluster of so many nodes its acknowledged writes, by its own account. */
 public record Hazards(Promises promises, int nodes) {
-    /** Under these, every node still hears its leader in time. */
-    private static final Set<FaultKind> HARMLESS = Set.of(
-            FaultKind.SLOW,
-            FaultKind.DUPLICATE,
-            FaultKind.REORDER,
-            FaultKind.STROBE,
-            FaultKind.SLOW_FSYNC,
-            FaultKind.SNAPSHOT,
-            FaultKind.PURGE,
-            FaultKind.ADMIN,
-            FaultKind.ADD);
-
     /**
      * What the fault risks beyond the promises.
      *
@@ -43,7 +31,7 @@ public record Hazards(Promises promises, int nodes) {
      */
     private Set<Hazard> of(Fault fault, List<Fault> beside, List<Fault> together) {
         long stranded = Stream.concat(Stream.of(fault), together.stream())
-                .filter(one -> !HARMLESS.contains(FaultKind.of(one)))
+                .filter(one -> FaultKind.of(one).risk().mayCauseFailover())
                 .flatMap(Hazards::stranded)
                 .distinct()
                 .count();
@@ -65,7 +53,7 @@ public record Hazards(Promises promises, int nodes) {
                 && nodes > 1
                 && crashed < nodes
                 && !sparesLeader
-                && !HARMLESS.contains(FaultKind.of(fault))) {
+                && FaultKind.of(fault).risk().mayCauseFailover()) {
             risked.add(Hazard.FAILOVER);
         }
         risked.removeAll(promises.survives());
@@ -75,8 +63,7 @@ public record Hazards(Promises promises, int nodes) {
     /** All that its faults risk beyond the promises. */
     public Set<Hazard> of(Scenario scenario) {
         Set<Hazard> all = EnumSet.noneOf(Hazard.class);
-        List<Fault> unused =
-                scenario.faults().stream().filter(within(scenario, all::add)).toList();
+        scenario.faults().forEach(within(scenario, all::add)::test);
         return all;
     }
 

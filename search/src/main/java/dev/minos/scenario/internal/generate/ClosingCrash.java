@@ -11,17 +11,6 @@ import java.util.Set;
 
 /** Ends an episode with a crash of all nodes if a fault needs that, and sometimes otherwise if restarts are cheap. */
 public final class ClosingCrash {
-    /** These faults often do harm that only a later recovery shows. */
-    public static final Set<FaultKind> LATENT = Set.of(
-            FaultKind.DISK_ERROR,
-            FaultKind.DISK_FULL,
-            FaultKind.STOP,
-            FaultKind.ADMIN,
-            FaultKind.UPGRADE,
-            FaultKind.DOWNGRADE,
-            FaultKind.SNAPSHOT,
-            FaultKind.PURGE);
-
     private ClosingCrash() {}
 
     static Strategy.Draft after(Strategy.Draft draft, DrawContext context) {
@@ -32,7 +21,7 @@ public final class ClosingCrash {
             FaultKind kind = FaultKind.of(step.fault());
             boolean restartsAll =
                     kind.impact().restartsNodes() && step.fault().targets().contains(Target.Role.ALL);
-            isOwed = LATENT.contains(kind) || (isOwed && !(restartsAll && step.start() != Plan.Start.WITH));
+            isOwed = kind.risk().isLatent() || (isOwed && !(restartsAll && step.start() != Plan.Start.WITH));
             isSafe &= !FaultFamily.takesAMember(kind);
             mayRefuseWrites |= kind.impact() == Impact.MAY_END;
         }
@@ -49,7 +38,7 @@ public final class ClosingCrash {
                 FaultTemplate::verb,
                 one -> one.needs().isEmpty() ? 1 : 3);
         List<Plan.Step> steps = new ArrayList<>(draft.steps());
-        long pause = context.overhang(steps, LATENT::contains);
+        long pause = context.overhang(steps, kind -> kind.risk().isLatent());
         long writing = choices.between(50, 400);
         // After an I/O error, a store may refuse writes until it is restarted, so the crash cannot wait for one.
         When when =

@@ -203,7 +203,7 @@ public record DrawContext(
         return cost(steps) < profile.faultTime()
                 && steps.stream()
                         .map(step -> FaultKind.of(step.fault()))
-                        .noneMatch(kind -> ClosingCrash.LATENT.contains(kind) || FaultFamily.takesAMember(kind));
+                        .noneMatch(kind -> kind.risk().isLatent() || FaultFamily.takesAMember(kind));
     }
 
     /** Clients of the workload, for which no choice is counted. */

@@ -1,5 +1,9 @@
 package dev.minos.scenario.internal.strategy;
 
+import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.kind.Remains;
+import dev.minos.fault.internal.kind.Risk;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.result.FaultWindow;
@@ -17,11 +21,16 @@ enum Cause {
         if (fault == null) {
             return LOAD;
         }
-        return switch (FaultKind.of(Fault.parse(fault.fault()))) {
-            case ADMIN, SNAPSHOT, PURGE -> OPERATION;
-            case KILL, STOP, UNSYNC_DROP, TORN_WRITE, RESTART, ROLL -> RESTART;
-            case SLOW_FSYNC, SLOW, CLOCK -> LOAD;
-            default -> ABSENCE;
-        };
-    }
+        FaultKind kind = FaultKind.of(Fault.parse(fault.fault()));
+Risk risk = kind.risk();
+if (risk == Risk.LATENT) {
+return OPERATION;
+}
+boolean keepsFiles = kind.remains() == Remains.NOTHING || kind.remains() == Remains.ERRORS;
+if (keepsFiles && (kind.impact() == Impact.ENDS || kind.impact() == Impact.RESTARTS)) {
+return RESTART;
+}
+boolean mayLag = kind.impact() == Impact.ADDS_MEMBER || (risk.mayCauseFailover() && kind.mechanism() != Mechanism.FAKETIME);
+return mayLag ? ABSENCE : LOAD;
+}
 }

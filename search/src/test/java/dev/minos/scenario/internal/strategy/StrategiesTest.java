@@ -286,7 +286,7 @@ final class StrategiesTest {
         Map.of(When.with(100), 1_600L + LIGHT.restart(), When.instead(100), 0L, When.then(100), 0L)
                 .forEach((when, expected) -> assertEquals(
                         expected,
-                        context.overhang(List.of(stop, when.inject(pause, 300)), ClosingCrash.LATENT::contains)));
+                        context.overhang(List.of(stop, when.inject(pause, 300)), kind -> kind.risk().isLatent())));
     }
 
     @Test
