@@ -264,6 +264,23 @@ final class ArchitectureTest {
     }
 
     @Test
+    void onlyTheRunPolicyAsksWhatKindOfRunItIs() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(Stream.of("rule", "verdict", "finals", "run", "client", "result")
+                        .map(name -> "dev.minos.scenario.internal." + name)
+                        .toArray(String[]::new))
+                .and()
+                .doNotHaveSimpleName("RunPolicy")
+                .should()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "tells the kind of run",
+                        call -> Set.of("Scenario.generated", "RunPolicy.generated", "RunPolicy.drawn", "Setup.drawn")
+                                .contains(call.getTargetOwner().getSimpleName() + "." + call.getName())))
+                .check(CLASSES);
+    }
+
+    @Test
     void theCheckerKnowsNothingOfRaftOrHttp() {
         noneOf(CHECKER)
                 .dependOnClassesThat()

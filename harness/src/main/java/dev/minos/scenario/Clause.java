@@ -38,7 +38,11 @@ public record Clause(Kind kind, String sentence, String node, int exitCode, Stri
         BEYOND_PROMISE,
         /** The machine was too busy for a deadline to count. */
         OVERLOADED,
-        OTHER;
+        OTHER,
+        /** A node writes files that disk faults cannot reach. */
+        OUTSIDE_FILES,
+        /** The workload needs more operations than the run gave it time for. */
+        TOO_SHORT;
 
         @JsonValue
         public String text() {

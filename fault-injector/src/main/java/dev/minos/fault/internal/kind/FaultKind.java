@@ -19,7 +19,8 @@ public enum FaultKind {
     PARTITION(
             FaultParser::partition,
             Impact.CUTS_LINKS,
-            Remains.NOTHING, Risk.FAILOVER,
+            Remains.NOTHING,
+            Risk.FAILOVER,
             Mechanism.BLOCKING,
             "n1",
             "halves",
@@ -28,13 +29,37 @@ public enum FaultKind {
             "leader-minority"),
     ISOLATE(FaultParser::isolate, Impact.CUTS_LINKS, Remains.NOTHING, Risk.FAILOVER, Mechanism.BLOCKING, "n1"),
     CUT(FaultParser::cut, Impact.CUTS_LINKS, Remains.NOTHING, Risk.FAILOVER, Mechanism.BLOCKING, "n1>n2"),
-    FLAKY(FaultParser::flaky, Impact.DEGRADES_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.BLOCKING, "n1 300ms 200ms"),
-    SLOW(FaultParser::slow, Impact.DEGRADES_LINKS, Remains.NOTHING, Risk.NEITHER, Mechanism.DELAYING, "n1 200ms jitter 20ms"),
+    FLAKY(
+            FaultParser::flaky,
+            Impact.DEGRADES_LINKS,
+            Remains.STATE,
+            Risk.FAILOVER,
+            Mechanism.BLOCKING,
+            "n1 300ms 200ms"),
+    SLOW(
+            FaultParser::slow,
+            Impact.DEGRADES_LINKS,
+            Remains.NOTHING,
+            Risk.NEITHER,
+            Mechanism.DELAYING,
+            "n1 200ms jitter 20ms"),
     RAMP(FaultParser::ramp, Impact.DEGRADES_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.RAMPING, "n1 4s over 6s"),
-    THROTTLE(FaultParser::throttle, Impact.DEGRADES_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.THROTTLING, "n1 64000B/s"),
+    THROTTLE(
+            FaultParser::throttle,
+            Impact.DEGRADES_LINKS,
+            Remains.STATE,
+            Risk.FAILOVER,
+            Mechanism.THROTTLING,
+            "n1 64000B/s"),
     STALL(FaultParser::stall, Impact.STALLS_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.STALLING, "n1"),
     RESET(FaultParser::reset, Impact.DEGRADES_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.RESETTING, "n1"),
-    SLOW_CLOSE(FaultParser::slowClose, Impact.DEGRADES_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.LATE_CLOSING, "n1 1s"),
+    SLOW_CLOSE(
+            FaultParser::slowClose,
+            Impact.DEGRADES_LINKS,
+            Remains.STATE,
+            Risk.FAILOVER,
+            Mechanism.LATE_CLOSING,
+            "n1 1s"),
     LOSE(FaultParser::packets, Impact.DEGRADES_LINKS, Remains.STATE, Risk.FAILOVER, Mechanism.PACKETS, "n1 20%"),
     DUPLICATE(FaultParser::packets, Impact.DEGRADES_LINKS, Remains.STATE, Risk.NEITHER, Mechanism.PACKETS, "n1 20%"),
     REORDER(FaultParser::packets, Impact.DEGRADES_LINKS, Remains.STATE, Risk.NEITHER, Mechanism.PACKETS, "n1 20%"),
@@ -62,19 +87,40 @@ public enum FaultKind {
     SNAPSHOT(FaultParser::raft, Impact.OTHER, Remains.STATE, Risk.LATENT, Mechanism.RAFT_REQUESTS, "n1"),
     PURGE(FaultParser::raft, Impact.OTHER, Remains.STATE, Risk.LATENT, Mechanism.RAFT_REQUESTS, "n1"),
     ADMIN(FaultParser::admin, Impact.OTHER, Remains.STATE, Risk.LATENT, Mechanism.OPERATIONS, "compact n1"),
-    BLOCK(FaultParser::failpoint, Impact.OTHER, Remains.STATE, Risk.FAILOVER, Mechanism.FAILPOINTS, "appends n1", "elections n1"),
+    BLOCK(
+            FaultParser::failpoint,
+            Impact.OTHER,
+            Remains.STATE,
+            Risk.FAILOVER,
+            Mechanism.FAILPOINTS,
+            "appends n1",
+            "elections n1"),
     DELAY(FaultParser::failpoint, Impact.OTHER, Remains.STATE, Risk.FAILOVER, Mechanism.FAILPOINTS, "votes n1 300ms"),
     FAIL(FaultParser::failpoint, Impact.OTHER, Remains.ERRORS, Risk.FAILOVER, Mechanism.FAILPOINTS, "log-sync n1"),
-    CRASH(FaultParser::failpoint, Impact.OTHER, Remains.STATE, Risk.FAILOVER, Mechanism.FAILPOINTS, "snapshot-chunks n1 after 1"),
+    CRASH(
+            FaultParser::failpoint,
+            Impact.OTHER,
+            Remains.STATE,
+            Risk.FAILOVER,
+            Mechanism.FAILPOINTS,
+            "snapshot-chunks n1 after 1"),
     UNSYNC_DROP(FaultParser::power, Impact.ENDS, Remains.ERRORS, Risk.FAILOVER, Mechanism.FUSE, "n1"),
     TORN_WRITE(FaultParser::power, Impact.ENDS, Remains.ERRORS, Risk.FAILOVER, Mechanism.FUSE, "n1"),
-    DISK_ERROR(FaultParser::disk, Impact.MAY_END, Remains.ERRORS, Risk.FAILOVER_AND_LATENT, Mechanism.FUSE, "n1 write 20%", "n1 once"),
+    DISK_ERROR(
+            FaultParser::disk,
+            Impact.MAY_END,
+            Remains.ERRORS,
+            Risk.FAILOVER_AND_LATENT,
+            Mechanism.FUSE,
+            "n1 write 20%",
+            "n1 once"),
     DISK_FULL(FaultParser::disk, Impact.MAY_END, Remains.ERRORS, Risk.FAILOVER_AND_LATENT, Mechanism.FUSE, "n1"),
     SLOW_FSYNC(FaultParser::disk, Impact.OTHER, Remains.STATE, Risk.NEITHER, Mechanism.FUSE, "n1 200ms"),
     CLOCK(
             FaultParser::clock,
             Impact.OTHER,
-            Remains.STATE, Risk.FAILOVER,
+            Remains.STATE,
+            Risk.FAILOVER,
             Mechanism.FAKETIME,
             "n1 +5s",
             "n1 strobe 200ms 20ms",
@@ -90,7 +136,7 @@ public enum FaultKind {
     private final Parser parser;
     private final Impact impact;
     private final Remains remains;
-private final Risk risk;
+    private final Risk risk;
     private final Mechanism mechanism;
     private final List<String> examples;
 
@@ -100,11 +146,18 @@ private final Risk risk;
     }
 
     /** The examples leave out the verb. */
-    FaultKind(Parser parser, Impact impact, Remains remains, Risk risk, Mechanism mechanism, String example, String... more) {
+    FaultKind(
+            Parser parser,
+            Impact impact,
+            Remains remains,
+            Risk risk,
+            Mechanism mechanism,
+            String example,
+            String... more) {
         this.parser = parser;
         this.impact = impact;
         this.remains = remains;
-this.risk = risk;
+        this.risk = risk;
         this.mechanism = mechanism;
         this.examples = Stream.concat(Stream.of(example), Stream.of(more)).toList();
     }
@@ -154,10 +207,10 @@ this.risk = risk;
     }
 
     public Risk risk() {
-return risk;
-}
+        return risk;
+    }
 
-public Mechanism mechanism() {
+    public Mechanism mechanism() {
         return mechanism;
     }
 

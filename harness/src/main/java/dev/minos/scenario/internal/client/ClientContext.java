@@ -8,6 +8,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
+import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
@@ -63,6 +64,7 @@ public abstract class ClientContext implements WorkloadRun {
     private volatile long disturbedNanos = -1;
     private volatile long wroteNanos;
 
+    private volatile MachineLoad machine = new MachineLoad(System::nanoTime);
     private volatile RunPolicy policy = RunPolicy.WRITTEN;
     private volatile Predicate<String> isDown = node -> false;
 
@@ -228,10 +230,11 @@ public abstract class ClientContext implements WorkloadRun {
 
     @Override
     public @Nullable String settle(Supplier<@Nullable String> check) throws InterruptedException {
-        long deadline = System.nanoTime() + timeLeft().toNanos();
+        long sinceNanos = System.nanoTime();
+        Duration patience = timeLeft();
         String found = check.get();
         long failedNanos = System.nanoTime();
-        while (found != null && System.nanoTime() < deadline && !state.interrupted() && !isDecided()) {
+        while (found != null && !isOver(sinceNanos, patience) && !state.interrupted() && !isDecided()) {
             Thread.sleep(100);
             found = check.get();
         }
@@ -239,6 +242,16 @@ public abstract class ClientContext implements WorkloadRun {
             waited(Duration.ofNanos(System.nanoTime() - failedNanos));
         }
         return found;
+    }
+
+    /** From now on, waits make up for the time that this machine loses. */
+    public void allowFor(MachineLoad load) {
+        machine = load;
+    }
+
+    /** Whether a wait that began at this {@link System#nanoTime} has lasted its time. */
+    public boolean isOver(long sinceNanos, Duration patience) {
+        return machine.isOver(Duration.ofNanos(System.nanoTime() - sinceNanos), patience);
     }
 
     /** Charges a wait to the time that the cluster has to recover. */

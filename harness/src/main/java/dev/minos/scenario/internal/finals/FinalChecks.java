@@ -116,6 +116,7 @@ public record FinalChecks(
     public FinalResults run(Clients clients, Recovery recovery) throws IOException, InterruptedException {
         long fromNanos = facts.clock().getAsLong();
         long toNanos = fromNanos;
+        context.allowFor(machine);
         Results all = Results.NONE;
         String thrown = null;
         try {
@@ -173,7 +174,8 @@ public record FinalChecks(
         List<WriteModeResult> ofModes = new ArrayList<>(all.lost().modes());
         modes.stream().skip(ofModes.size()).map(WriteModeCheck::unchecked).forEach(ofModes::add);
         LostWrites lost = new LostWrites(all.lost().keys(), ofModes);
-        return new FinalResults(new Notes(all.all()), lost, listed, whyNotEnded, fromNanos, toNanos);
+        return new FinalResults(
+                new Notes(all.all()), lost, listed, whyNotEnded, fromNanos, toNanos, context.settleWithin());
     }
 
     private Results recover(Recovery recovery) throws IOException, InterruptedException {
@@ -191,7 +193,7 @@ public record FinalChecks(
                 ? AFTER_VIOLATION
                 : context.settleWithin().minus(supervisor.deadline().spent());
         long exits = supervisor.exits();
-        long deadline = System.nanoTime() + patience.toNanos();
+        long sinceNanos = System.nanoTime();
         while (!context.system().isReady() && !context.isInterrupted() && !supervisor.hasLost()) {
             // A node that has crashed is not started again.
             if (context.hasCrashed()) {
@@ -200,9 +202,10 @@ public record FinalChecks(
             if (supervisor.exits() > exits) {
                 // The first late exit gets the time for a restart. A node that exits again and again does not recover.
                 exits = Long.MAX_VALUE;
-                deadline = System.nanoTime() + context.settleWithin().toNanos();
+                sinceNanos = System.nanoTime();
+                patience = context.settleWithin();
             }
-            if (System.nanoTime() > deadline) {
+            if (context.isOver(sinceNanos, patience)) {
                 return Results.late(
                         Checks.FINAL_READS,
                         Clause.Kind.NO_RECOVERY.saying("the cluster did not recover within "

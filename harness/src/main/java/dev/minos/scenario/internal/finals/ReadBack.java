@@ -215,8 +215,7 @@ public final class ReadBack {
         long lossDue = progressNanos + REAPPEARING_IN_EPISODE.toNanos();
         for (List<KeyReads> open = open(keys); !open.isEmpty() && !context.isInterrupted(); open = open(open)) {
             KeyReads slowest = Collections.max(open, Comparator.comparing(this::patience));
-            if (System.nanoTime() - Math.min(progressNanos, latestStart)
-                    >= patience(slowest).toNanos()) {
+            if (context.isOver(Math.min(progressNanos, latestStart), patience(slowest))) {
                 round(open);
                 return;
             }

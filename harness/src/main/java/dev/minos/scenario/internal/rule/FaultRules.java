@@ -1,15 +1,20 @@
 package dev.minos.scenario.internal.rule;
 
 import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.ClusterFacts.OutsideFile;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The rules on whether the testbed did what the scenario asks for. */
 final class FaultRules {
+    private static final int MOST_FILES = 3;
+
     private FaultRules() {}
 
     static Notes tookEffect(FinishedRun run) {
@@ -29,13 +34,34 @@ final class FaultRules {
         }
         if (!run.policy().toleratesSkippedFaults()) {
             timeline.skipped().stream().distinct().forEach(unverified::add);
-        } else if (timeline.metNothing()) {
-            unverified.add("none of the faults took effect");
         }
-        if (run.scenario().breaks() && run.traffic().windows().isEmpty()) {
+        if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || timeline.metNothing())) {
             unverified.add("no fault took effect");
         }
         return unverified;
+    }
+
+    /** A file with the clients' keys may be the store's log, and a power failure that spares it shows nothing. */
+    static Notes outsideFiles(FinishedRun run) {
+        List<OutsideFile> files = run.cluster().outsideFiles();
+        List<OutsideFile> withKeys = files.stream().filter(OutsideFile::hasKeys).toList();
+        if (files.isEmpty()) {
+            return Notes.NONE;
+        }
+        String unreached = "disk faults cannot reach what is outside the data directory, such as "
+                + names(withKeys.isEmpty() ? files : withKeys);
+        return withKeys.isEmpty()
+                ? Notes.of(Effect.FACT.of(Clause.Kind.OUTSIDE_FILES.saying(unreached)))
+                        .and(Notes.remark("The " + unreached + "."))
+                : Notes.of(Effect.UNTESTED.of(Clause.Kind.OUTSIDE_FILES.saying(
+                        "the " + unreached + ", with the clients' keys; move that into {data}")));
+    }
+
+    private static String names(List<OutsideFile> files) {
+        return files.stream()
+                .limit(MOST_FILES)
+                .map(file -> "'" + AnomalyText.plain(file.name()) + "' of " + file.node())
+                .collect(Collectors.joining(", "));
     }
 
     /** A node that cannot start again is the store's failure, although its fault could not be healed. */
@@ -68,8 +94,6 @@ final class FaultRules {
     }
 
     static Notes forcedStops(FinishedRun run) {
-        return run.hasHistory()
-                ? Notes.remark(run.cluster().timeline().forcedStopsApartFrom(unverified(run)))
-                : Notes.NONE;
+        return Notes.remark(run.cluster().timeline().forcedStopsApartFrom(unverified(run)));
     }
 }

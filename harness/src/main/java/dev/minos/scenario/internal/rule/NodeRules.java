@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.rule;
 
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
 import java.util.Collections;
@@ -14,10 +15,21 @@ final class NodeRules {
 
     private NodeRules() {}
 
+    /** A signal may end the nodes too, so what they logged is quoted but not judged. An endless run has judged its logs all along. */
     static Notes crashes(FinishedRun run) {
         ClusterFacts.Crashes crashes = run.cluster().crashes();
-        String obstacle = crashes.areWatched() ? null : "the processes of an external cluster are not watched";
-        return new Notes(crashes.found()).asCheck(Checks.CRASHES, obstacle);
+        Notes found = new Notes(crashes.found());
+        if (!crashes.areWatched()) {
+            return found.asCheck(Checks.CRASHES, "the processes of an external cluster are not watched");
+        }
+        boolean isUnfinished =
+                run.interrupted() && (!run.isStopped() || !crashes.doubtful().isEmpty());
+        String doubt = crashes.doubtful().stream()
+                .limit(1)
+                .map(crash -> "Not judged, because the signal may have caused it: " + crash.sentence() + ".")
+                .collect(Collectors.joining());
+        return found.asCheck(Checks.CRASHES, isUnfinished ? FinalResults.INTERRUPTED : null)
+                .and(Notes.remark(doubt));
     }
 
     static Notes damaged(FinishedRun run) {
@@ -30,7 +42,7 @@ final class NodeRules {
     /** Names the exits and lines that were not taken for crashes. */
     static Notes excuses(FinishedRun run) {
         List<String> all = run.cluster().crashes().excused();
-        if (all.isEmpty() || !run.hasHistory()) {
+        if (all.isEmpty()) {
             return Notes.NONE;
         }
         List<String> different = all.stream().distinct().toList();

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.rule;
 
 import dev.minos.history.History;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
@@ -80,9 +81,12 @@ final class WorkloadRules {
         }
         WorkloadKind kind = run.scenario().workload().kind();
         History history = run.observed().history();
-        return Effect.UNTESTED
-                .ofAll(WorkloadCheck.untested(
-                        kind, history, run.modes(), run.traffic().windows()))
+        return new Notes(WorkloadCheck.untested(
+                                kind, history, run.modes(), run.traffic().windows())
+                        .stream()
+                        .map(Clause.Kind.TOO_SHORT::saying)
+                        .map(Effect.UNTESTED::of)
+                        .toList())
                 .and(Notes.remark(WorkloadCheck.remark(kind, history)));
     }
 

@@ -121,6 +121,13 @@ final class NodeFailures {
         return wrong.stream().distinct().toList();
     }
 
+    /** The crashes in the logs that {@link #atTheEnd} has left out. */
+    List<Note> loggedApartFrom(List<Note> found) throws IOException {
+        return logged().values().stream()
+                .filter(crash -> !found.contains(crash))
+                .toList();
+    }
+
     /** A clause that quotes each of these exits, and one for the excused lines of each node. */
     List<String> excused(List<RunProcesses.Exit> exits) throws IOException {
         List<String> clauses = new ArrayList<>();

@@ -1,6 +1,8 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.kind.Mechanism;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.RunState;
@@ -9,6 +11,7 @@ import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
@@ -50,13 +53,24 @@ record RunObservations(
                 missed,
                 builds != null && builds.neverRan(),
                 missing,
-                processes.supervisor().deadline().isMissed());
+                processes.supervisor().deadline().isMissed(),
+                outsideFiles());
+    }
+
+    private List<ClusterFacts.OutsideFile> outsideFiles() throws IOException {
+        boolean hadDiskFault = timeline.spans().stream()
+                .flatMap(span -> FaultKind.find(span.fault()).stream())
+                .anyMatch(kind -> kind.mechanism() == Mechanism.FUSE);
+        return hadDiskFault ? OutsideFiles.of(system.cluster(), run.started()) : List.of();
     }
 
     private ClusterFacts.Crashes crashes() throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = system.crashes();
+        List<Note> found = failures.atTheEnd(exits);
+        List<Note> doubtful = state.interrupted() ? failures.loggedApartFrom(found) : List.of();
         return new ClusterFacts.Crashes(
-                failures.atTheEnd(exits),
+                found,
+                doubtful,
                 exits.stream().map(NodeProcess.Exit::node).toList(),
                 failures.excused(processes.excused()),
                 !system.isExternal());

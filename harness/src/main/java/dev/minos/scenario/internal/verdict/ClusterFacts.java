@@ -18,18 +18,28 @@ public record ClusterFacts(
         List<String> missedConditions,
         boolean missedSecondBuild,
         List<String> missingEvidence,
-        boolean missedRecovery) {
+        boolean missedRecovery,
+        List<OutsideFile> outsideFiles) {
     /**
+     * A file that a node writes beside its simulated disk.
+     *
+     * @param hasKeys whether it contains keys that clients wrote
+     */
+    public record OutsideFile(String node, String name, boolean hasKeys) {}
+
+    /**
+     * @param doubtful crashes that were first seen after a signal, which may have caused them
      * @param exited the nodes that have ended by themselves
      * @param excused a clause for each exit, and for the lines of each node, that were not taken for crashes
      * @param areWatched false for an external cluster
      */
-    public record Crashes(List<Note> found, List<String> exited, List<String> excused, boolean areWatched) {}
+    public record Crashes(
+            List<Note> found, List<Note> doubtful, List<String> exited, List<String> excused, boolean areWatched) {}
 
     /** Of a cluster that never served. */
     static ClusterFacts none() {
-        Crashes crashes = new Crashes(List.of(), List.of(), List.of(), true);
+        Crashes crashes = new Crashes(List.of(), List.of(), List.of(), List.of(), true);
         return new ClusterFacts(
-                List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false);
+                List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false, List.of());
     }
 }

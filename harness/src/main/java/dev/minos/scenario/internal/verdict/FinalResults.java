@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.internal.verdict.Note.Effect;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -11,13 +12,21 @@ import java.util.List;
  * @param whyNotEnded why a check without a note was not made
  * @param fromNanos when they began, on the run's clock
  * @param toNanos when the last deadline was missed
+ * @param patience the time that the cluster has to recover
  */
 public record FinalResults(
-        Notes notes, LostWrites lost, List<String> checks, String whyNotEnded, long fromNanos, long toNanos) {
+        Notes notes,
+        LostWrites lost,
+        List<String> checks,
+        String whyNotEnded,
+        long fromNanos,
+        long toNanos,
+        Duration patience) {
     public static final String INTERRUPTED = "the run was interrupted";
 
     /** Of a cluster that never served. */
-    static final FinalResults NONE = new FinalResults(Notes.NONE, LostWrites.NONE, List.of(), INTERRUPTED, 0, 0);
+    static final FinalResults NONE =
+            new FinalResults(Notes.NONE, LostWrites.NONE, List.of(), INTERRUPTED, 0, 0, Duration.ZERO);
 
     /** @param owesService false if the cluster's owner may have taken it down, so that being late proves nothing */
     public Notes judged(boolean owesService, MachineLoad machine) {
@@ -45,6 +54,11 @@ public record FinalResults(
             return Effect.UNTESTED.ofAll(late.stream()
                     .map(note -> "the final checks of the external cluster did not pass: " + note.sentence())
                     .toList());
+        }
+        if (machine.usable(fromNanos, toNanos).compareTo(patience) >= 0) {
+            // The wait has made up for any overload.
+            return new Notes(
+                    late.stream().map(note -> note.with(Effect.STORE_FAILED)).toList());
         }
         return LivenessViolation.judged(
                 late.stream()

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * How busy this machine is: once a second a thread works for {@value #WORK_MILLIS} ms of processor time and looks how long
@@ -28,6 +29,7 @@ public final class MachineLoad implements AutoCloseable {
 
     static final Note OVERLOADED = Effect.FACT.of(Clause.Kind.OVERLOADED.saying("this machine was overloaded"));
 
+    private static final int MOST_STRETCH = 3;
     private static final int WORK_MILLIS = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** Of a day. Older ones are forgotten: a run may last for weeks. */
@@ -93,6 +95,28 @@ public final class MachineLoad implements AutoCloseable {
         }
     }
 
+    /**
+     * Whether a wait that began so long ago has lasted its time. What the machine lost to overload is made up for, but the wait
+     * lasts at most three times as long.
+     */
+    public boolean isOver(Duration waited, Duration patience) {
+        if (waited.compareTo(patience) < 0) {
+            return false;
+        }
+        long now = nanos.getAsLong();
+        return waited.compareTo(patience.multipliedBy(MOST_STRETCH)) >= 0
+                || usable(now - waited.toNanos(), now).compareTo(patience) >= 0;
+    }
+
+    /** The time between two moments, without what was lost while the machine was overloaded. */
+    synchronized Duration usable(long fromNanos, long toNanos) {
+        double lost = upToNow()
+                .filter(sample -> sample.slowdown() >= TOO_BUSY)
+                .mapToDouble(sample -> sample.within(fromNanos, toNanos) * (1 - 1 / sample.slowdown()))
+                .sum();
+        return Duration.ofNanos(toNanos - fromNanos - (long) lost);
+    }
+
     /** Records an overload between two moments of the run. That alone changes no verdict. */
     public Notes during(long fromNanos, long toNanos) {
         return slowdown(fromNanos, toNanos) >= TOO_BUSY ? Notes.of(OVERLOADED) : Notes.NONE;
@@ -102,21 +126,23 @@ public final class MachineLoad implements AutoCloseable {
     synchronized double slowdown(long fromNanos, long toNanos) {
         double sum = 0;
         double total = 0;
-        for (Sample sample : samples) {
+        for (Sample sample : upToNow().toList()) {
             long within = sample.within(fromNanos, toNanos);
             sum += sample.slowdown() * within;
             total += within;
         }
-        Sample last = samples.peekLast();
-        if (last != null) {
-            // The thread that looks may just be waking up from a standstill, too.
-            long now = Math.min(nanos.getAsLong(), closedNanos);
-            double late = Math.max(1, (now - last.atNanos()) / (double) INTERVAL.toNanos());
-            long within = new Sample(last.atNanos(), now, late).within(fromNanos, toNanos);
-            sum += late * within;
-            total += within;
-        }
         return total == 0 ? 1 : sum / total;
+    }
+
+    /** The thread that measures may just be waking up from a standstill, so the time since the last sample counts too. */
+    private Stream<Sample> upToNow() {
+        Sample last = samples.peekLast();
+        if (last == null) {
+            return Stream.empty();
+        }
+        long now = Math.min(nanos.getAsLong(), closedNanos);
+        double late = Math.max(1, (now - last.atNanos()) / (double) INTERVAL.toNanos());
+        return Stream.concat(samples.stream(), Stream.of(new Sample(last.atNanos(), now, late)));
     }
 
     @Override

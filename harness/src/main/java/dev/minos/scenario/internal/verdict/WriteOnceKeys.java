@@ -17,7 +17,7 @@ public final class WriteOnceKeys {
     /** Every fifth write. */
     public static final int USUAL_INTERVAL = 5;
 
-    private static final String PREFIX = "once-";
+    public static final String PREFIX = "once-";
 
     private final int interval;
     private long writes;

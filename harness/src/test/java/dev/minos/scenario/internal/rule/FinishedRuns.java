@@ -28,13 +28,10 @@ public final class FinishedRuns {
 
     private final Scenario scenario;
     private final Traffic traffic;
-    final FaultTimeline timeline = new FaultTimeline(false);
-    boolean drawn;
+
     boolean interrupted;
-    List<Note> crashes = List.of();
-    List<String> lostNodes = List.of();
-    boolean missedRecovery;
-    Notes finals = Notes.NONE;
+    List<Note> doubtful = List.of();
+    List<ClusterFacts.OutsideFile> outside = List.of();
 
     private FinishedRuns(Scenario scenario, Traffic traffic) {
         this.scenario = scenario;
@@ -49,15 +46,22 @@ public final class FinishedRuns {
     public Notes judged() {
         ClusterFacts cluster = new ClusterFacts(
                 NODES,
-                timeline,
-                new ClusterFacts.Crashes(crashes, List.of(), List.of(), true),
-                lostNodes,
+                new FaultTimeline(false),
+                new ClusterFacts.Crashes(List.of(), doubtful, List.of(), List.of(), true),
+                List.of(),
                 List.of(),
                 false,
                 List.of(),
-                missedRecovery);
-        FinalResults last =
-                new FinalResults(finals, LostWrites.NONE, List.of(Checks.CONVERGENCE), "it was left out", 0, 1);
+                false,
+                outside);
+        FinalResults last = new FinalResults(
+                Notes.NONE,
+                LostWrites.NONE,
+                List.of(Checks.CONVERGENCE),
+                "it was left out",
+                0,
+                1,
+                Duration.ofSeconds(30));
         Observed observed = new Observed(
                 NODES,
                 History.builder().build(),
@@ -78,7 +82,7 @@ public final class FinishedRuns {
                 new Liveness.Rule(Set.of(Workload.WRITE), Duration.ofSeconds(10), true, Promises.DEFAULT);
         FinishedRun.Circumstances around =
                 new FinishedRun.Circumstances(liveness, Promises.DEFAULT, RunConditions.NONE, List.of(), null, "");
-        return RunRules.judge(new FinishedRun(
-                scenario, RunPolicy.of(scenario, drawn), observed, around, List.of(), traffic, interrupted));
+        return RunRules.judge(
+                new FinishedRun(scenario, RunPolicy.of(scenario), observed, around, List.of(), traffic, interrupted));
     }
 }

@@ -1,12 +1,23 @@
 package dev.minos.scenario.internal.rule;
 
-import java.io.IOException;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Check;
+import dev.minos.scenario.Observations;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.scenario.internal.verdict.Traffic;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -21,5 +32,56 @@ final class RunRulesTest {
                 .map(row -> row.group(1))
                 .toList();
         assertEquals(RunRules.ALL.stream().map(RunRules.Rule::name).toList(), listed);
+    }
+
+    @Test
+    void aCheckThatDidNotFinishHasNotPassed() {
+        FinishedRuns run = calm();
+        assertEquals(Check.Status.PASSED, status(run, Checks.CRASHES));
+        assertEquals(Check.Status.NOT_MADE, status(run, Checks.CONVERGENCE));
+
+        run.interrupted = true;
+        assertEquals(Check.Status.NOT_MADE, status(run, Checks.CRASHES));
+        run.doubtful = List.of(Effect.STORE_FAILED.of("the log of n1 reports a crash"));
+        assertFalse(run.judged().has(Effect.STORE_FAILED));
+        assertTrue(run.judged().observations().remark().endsWith("the log of n1 reports a crash."));
+    }
+
+    @Test
+    void aFileOutsideTheDiskIsNamedAndKeepsTheRunFromPassingIfItHasKeys() {
+        FinishedRuns run = calm();
+        run.outside = List.of(new ClusterFacts.OutsideFile("n1", "pid", false));
+        assertFalse(run.judged().has(Effect.UNTESTED));
+        assertTrue(run.judged().observations().remark().contains("'pid' of n1"));
+
+        run.outside = List.of(run.outside.get(0), new ClusterFacts.OutsideFile("n2", "log", true));
+        assertEquals(
+                List.of(
+                        "the disk faults cannot reach what is outside the data directory, such as 'log' of n2, with the clients' keys; move that into {data}"),
+                run.judged().sentences(Effect.UNTESTED));
+    }
+
+    @Test
+    void storedObservationsGiveTheSameNotes() {
+        FinishedRuns run = calm();
+        run.interrupted = true;
+        run.outside = List.of(new ClusterFacts.OutsideFile("n2", "log", true));
+        Observations stored = run.judged().observations();
+        assertEquals(stored, Notes.of(stored).observations());
+    }
+
+    private static FinishedRuns calm() {
+        Scenario scenario = ScenarioFile.parse(
+                "calm.yaml",
+                "name: calm\nnodes: 3\nworkload: {keys: 1, clients: [{count: 3, mix: {write: 1}}]}\ntime: 1s\n");
+        return FinishedRuns.of(scenario, new Traffic(Map.of(), List.of()));
+    }
+
+    private static Check.Status status(FinishedRuns run, String check) {
+        return run.judged().checks().stream()
+                .filter(one -> one.name().equals(check))
+                .findFirst()
+                .orElseThrow()
+                .status();
     }
 }

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Clause;
+import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.Note.Effect;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** Who is late on a machine that is too busy for anybody is not to blame, and not in order either. */
@@ -71,6 +75,39 @@ final class MachineLoadTest {
             assertTrue(isUnknownFromOverload(found));
             assertTrue(isUnknownFromOverload(new Stalls(List.of(), found.with(Effect.UNTESTED), List.of(), 0).notes()));
             assertFalse(isUnknownFromOverload(found.and(Effect.STORE_FAILED.of(LATE.reason()))));
+        }
+    }
+
+    @Test
+    void aWaitMakesUpForAStandstillSoThatAMissedDeadlineCounts() {
+        AtomicLong now = new AtomicLong();
+        try (MachineLoad machine = new MachineLoad(now::get)) {
+            Duration patience = Duration.ofSeconds(30);
+            long second = Duration.ofSeconds(1).toNanos();
+            machine.add(0, 1);
+            machine.add(16 * second, 16);
+            for (int at = 17; at <= 45; at++) {
+                now.set(at * second);
+                machine.add(now.get(), 1);
+                assertEquals(at == 45, machine.isOver(Duration.ofSeconds(at), patience), "after " + at + " s");
+            }
+            Notes late = Notes.of(
+                    Effect.LATE.of(Clause.Kind.DIVERGED.saying("they differ")).about(Checks.CONVERGENCE, ""));
+            LongFunction<Notes> judged = end -> new FinalResults(
+                            late, LostWrites.NONE, List.of(Checks.CONVERGENCE), "", 0, end * second, patience)
+                    .judged(true, machine);
+            assertTrue(judged.apply(30).has(Effect.UNTESTED));
+            assertEquals(List.of("they differ"), judged.apply(45).sentences(Effect.STORE_FAILED));
+        }
+    }
+
+    @Test
+    void aWaitOnAMachineThatStaysOverloadedEndsAfterThreeTimesItsLength() {
+        try (MachineLoad machine = new MachineLoad(() -> 900)) {
+            machine.add(0, 1);
+            machine.add(900, 50);
+            assertFalse(machine.isOver(Duration.ofNanos(899), Duration.ofNanos(300)));
+            assertTrue(machine.isOver(Duration.ofNanos(900), Duration.ofNanos(300)));
         }
     }
 }

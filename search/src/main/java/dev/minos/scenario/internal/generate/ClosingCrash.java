@@ -7,7 +7,6 @@ import dev.minos.fault.internal.kind.Impact;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Ends an episode with a crash of all nodes if a fault needs that, and sometimes otherwise if restarts are cheap. */
 public final class ClosingCrash {

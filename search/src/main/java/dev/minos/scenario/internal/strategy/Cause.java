@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.strategy;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
 import dev.minos.fault.internal.kind.Mechanism;
 import dev.minos.fault.internal.kind.Remains;
 import dev.minos.fault.internal.kind.Risk;
-import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.result.FaultWindow;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +22,16 @@ enum Cause {
             return LOAD;
         }
         FaultKind kind = FaultKind.of(Fault.parse(fault.fault()));
-Risk risk = kind.risk();
-if (risk == Risk.LATENT) {
-return OPERATION;
-}
-boolean keepsFiles = kind.remains() == Remains.NOTHING || kind.remains() == Remains.ERRORS;
-if (keepsFiles && (kind.impact() == Impact.ENDS || kind.impact() == Impact.RESTARTS)) {
-return RESTART;
-}
-boolean mayLag = kind.impact() == Impact.ADDS_MEMBER || (risk.mayCauseFailover() && kind.mechanism() != Mechanism.FAKETIME);
-return mayLag ? ABSENCE : LOAD;
-}
+        Risk risk = kind.risk();
+        if (risk == Risk.LATENT) {
+            return OPERATION;
+        }
+        boolean keepsFiles = kind.remains() == Remains.NOTHING || kind.remains() == Remains.ERRORS;
+        if (keepsFiles && (kind.impact() == Impact.ENDS || kind.impact() == Impact.RESTARTS)) {
+            return RESTART;
+        }
+        boolean mayLag = kind.impact() == Impact.ADDS_MEMBER
+                || (risk.mayCauseFailover() && kind.mechanism() != Mechanism.FAKETIME);
+        return mayLag ? ABSENCE : LOAD;
+    }
 }

@@ -12,7 +12,6 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
-import dev.minos.scenario.internal.generate.ClosingCrash;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Generator;
@@ -286,7 +285,9 @@ final class StrategiesTest {
         Map.of(When.with(100), 1_600L + LIGHT.restart(), When.instead(100), 0L, When.then(100), 0L)
                 .forEach((when, expected) -> assertEquals(
                         expected,
-                        context.overhang(List.of(stop, when.inject(pause, 300)), kind -> kind.risk().isLatent())));
+                        context.overhang(
+                                List.of(stop, when.inject(pause, 300)),
+                                kind -> kind.risk().isLatent())));
     }
 
     @Test
