@@ -105,7 +105,7 @@ final class ArchitectureTest {
             "scenario.internal.status",
             // How a run failed, and what its store promises to survive.
             "scenario.internal.failure",
-            "scenario.internal.verdict.TracedClause",
+            "scenario.internal.verdict.Note",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
             // The search has no public API, and its page looks like a report.
@@ -261,6 +261,23 @@ final class ArchitectureTest {
             }
         }
         rule.check(CLASSES);
+    }
+
+    @Test
+    void onlyTheRunPolicyAsksWhatKindOfRunItIs() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(Stream.of("rule", "verdict", "finals", "run", "client", "result")
+                        .map(name -> "dev.minos.scenario.internal." + name)
+                        .toArray(String[]::new))
+                .and()
+                .doNotHaveSimpleName("RunPolicy")
+                .should()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "tells the kind of run",
+                        call -> Set.of("Scenario.generated", "RunPolicy.generated", "RunPolicy.drawn", "Setup.drawn")
+                                .contains(call.getTargetOwner().getSimpleName() + "." + call.getName())))
+                .check(CLASSES);
     }
 
     @Test

@@ -156,7 +156,9 @@ public final class ReadBack {
         });
         List<String> nodes = context.system().members();
         int clients = context.workload().clients() / Math.max(1, nodes.size());
-        int ofEpisode = context.isEpisode() ? Math.min(2 * MOST_READERS, keys.size() / KEYS_PER_FURTHER_READER) : 0;
+        int ofEpisode = context.policy().adaptsTraffic()
+                ? Math.min(2 * MOST_READERS, keys.size() / KEYS_PER_FURTHER_READER)
+                : 0;
         readers = Math.max(
                 Math.max(1, ofEpisode), Math.min(MOST_READERS, Math.min(clients, keys.size() / KEYS_PER_READER)));
         for (String node : nodes) {
@@ -213,8 +215,7 @@ public final class ReadBack {
         long lossDue = progressNanos + REAPPEARING_IN_EPISODE.toNanos();
         for (List<KeyReads> open = open(keys); !open.isEmpty() && !context.isInterrupted(); open = open(open)) {
             KeyReads slowest = Collections.max(open, Comparator.comparing(this::patience));
-            if (System.nanoTime() - Math.min(progressNanos, latestStart)
-                    >= patience(slowest).toNanos()) {
+            if (context.isOver(Math.min(progressNanos, latestStart), patience(slowest))) {
                 round(open);
                 return;
             }
