@@ -65,6 +65,13 @@ def journal(out: Path, kind: str) -> list[Record]:
             for entry in map(json.loads, file.read_bytes().split(b"\n")[:-1]) if kind in entry]
 
 
+def first_strategy(episodes: list[Record], finding: Record) -> str:
+    """Names the strategy whose episode showed a finding first. It is empty if the journal does not say."""
+    name = finding["key"] + finding["run"]
+    return next((str(episode.get("strategy", "")) for episode in episodes
+                 if name in episode.get("results", {}).get("findings", [])), "")
+
+
 @dataclass
 class Trial:
     """The commands of one trial write to `home`, which is below `work`. The caller decides which findings count."""
@@ -77,6 +84,7 @@ class Trial:
     cwd: Path | None = None
     began: float = field(default_factory=time.monotonic)
     outcomes: Counter[str] = field(default_factory=Counter)
+    strategy_millis: Counter[str] = field(default_factory=Counter)
     steps: set[str] = field(default_factory=set)
     struck: set[str] = field(default_factory=set)
     found: list[Record] = field(default_factory=list)
@@ -116,6 +124,8 @@ class Trial:
         document = self.command(["search", *options], out, limit, is_done)
         for episode in journal(out, "episode"):
             self.outcomes[episode["conclusion"]] += 1
+            if "strategy" in episode:
+                self.strategy_millis[episode["strategy"]] += episode["millis"]
             self.steps.update(episode["steps"])
             if episode["finding"] or episode["conclusion"] == "expected":
                 self.struck.update(strike.partition(" at ")[2] for strike in episode["struck"] if " at " in strike)
@@ -128,7 +138,8 @@ class Trial:
         return {"description": entry["description"], "seconds": entry["afterMillis"] / 1000, "key": entry["key"],
                 "sentence": entry["sentence"].replace(f"{self.work}/", ""), "run": str(run.relative_to(self.work)),
                 "faults": [] if reproduction["withoutFaults"] else reproduction["plan"],
-                "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"])}
+                "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"]),
+                "strategy": first_strategy(journal(out, "episode"), entry)}
 
     def record(self, **identity: object) -> Record:
         episodes, passed = self.outcomes.total(), self.outcomes["expected"]
@@ -137,5 +148,6 @@ class Trial:
         return identity | {
             "seconds": round(self.seconds(), 3), "found": self.found, "unrelated": self.unrelated,
             "episodes": {"all": episodes, "passed": passed, "undecided": episodes - passed - self.outcomes["violated"]},
+            "strategies": {name: millis / 1000 for name, millis in self.strategy_millis.most_common()},
             "steps": len(self.steps | self.struck), "struck": len(self.struck), "load": round(os.getloadavg()[0], 1),
             "minos": commit.stdout.strip(), "exit": self.exit, "directory": str(self.home.relative_to(self.work))}

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -124,6 +125,19 @@ final class CoverageProperties {
             assertEquals(Map.of(), random.fitted().nodeOptions());
             all.forEach(ran -> assertTrue(ran.millis() < ran.episode().budget().toMillis(), ran::toString));
         }
+    }
+
+    @Property(tries = 2)
+    void aStrategyThatIsLeftOutGetsNoEpisode(@ForAll long seed) throws IOException {
+        SimulatedStore store = SimulatedStore.LIGHT_RAFT;
+        Scope.Wish wish = new Scope.Wish(
+                scope(store).repertoire().workloads(), Map.of(), false, Set.copyOf(Scope.OPTIONAL_STRATEGIES));
+        Episodes episodes = new Episodes(store, new Scope(store, wish), seed, new SearchRecord());
+        assertEquals(
+                Set.of("failover-probe", "bursts", "combinations"),
+                search(store, episodes, all -> all.size() == 10).stream()
+                        .map(ran -> ran.episode().strategy())
+                        .collect(Collectors.toSet()));
     }
 
     @Property(tries = 2)

@@ -62,6 +62,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what each job runs next, and on which cluster, from what all have run before. It is thread-safe. */
@@ -114,23 +115,25 @@ final class Episodes {
         this.probe = new FailoverProbe(system, scope);
         Duration declared = system.electionTimeout().orElse(Duration.ZERO);
         this.trial = new TimeoutTrial(declared.toMillis(), system.tick().toMillis());
-        this.scheduler = new Scheduler(List.of(
-                regressions,
-                probe,
-                trial,
-                bursts,
-                new Outages(),
-                new SingleFaults(),
-                new Operations(scope.crashRules().operations()),
-                new Lag(),
-                new Bystander(),
-                new Chains(),
-                sweep,
-                crashPoints,
-                new DiskErrors(scope.crashRules().operations()),
-                combinations,
-                new Contention(),
-                new Upgrades(scope.upgrades())));
+        this.scheduler = new Scheduler(Stream.of(
+                        regressions,
+                        probe,
+                        trial,
+                        bursts,
+                        new Outages(),
+                        new SingleFaults(),
+                        new Operations(scope.crashRules().operations()),
+                        new Lag(),
+                        new Bystander(),
+                        new Chains(),
+                        sweep,
+                        crashPoints,
+                        new DiskErrors(scope.crashRules().operations()),
+                        combinations,
+                        new Contention(),
+                        new Upgrades(scope.upgrades()))
+                .filter(scope::includes)
+                .toList());
         boolean isAlone = scope.crashRules().isAlone();
         boolean isSharded = system.capabilities().contains(Capability.SHARDED);
         this.picker = new StrategyPicker(generator, scheduler, isSharded);

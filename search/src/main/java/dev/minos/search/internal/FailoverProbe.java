@@ -79,6 +79,11 @@ final class FailoverProbe implements Strategy.First {
     }
 
     @Override
+    public String name() {
+        return "failover-probe";
+    }
+
+    @Override
     public boolean isDue(DrawContext context) {
         if (measuring != null || context.size() != system.sizes().get(0)) {
             return false;

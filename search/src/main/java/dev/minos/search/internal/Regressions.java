@@ -65,6 +65,11 @@ final class Regressions implements Strategy.First {
     }
 
     @Override
+    public String name() {
+        return "regressions";
+    }
+
+    @Override
     public boolean isDue(DrawContext context) {
         return !waiting.isEmpty();
     }

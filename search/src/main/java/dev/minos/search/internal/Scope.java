@@ -23,6 +23,7 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
@@ -57,6 +58,19 @@ public final class Scope {
             "linearizability: no read mode claims it, so the search checks what the"
                     + " store does promise, and looks for crashes, invented values and replicas that differ";
 
+    /** A search can do without these. It needs the others to measure the store, and to give every cluster an episode. */
+    public static final List<String> OPTIONAL_STRATEGIES = List.of(
+            "bystander",
+            "chains",
+            "contention",
+            "crash-points",
+            "disk-errors",
+            "lag",
+            "operations",
+            "outages",
+            "single-faults",
+            "sweep");
+
     private final boolean hasOnlyWeakReads;
     private final boolean padsValues;
     private static final int MOST_FAILURES = 3;
@@ -78,9 +92,17 @@ public final class Scope {
      * What the user asks for.
      *
      * @param excluded the families of faults that are not to be injected, each with the reason
+     * @param omittedStrategies those of {@link #OPTIONAL_STRATEGIES} that get no time
      */
     public record Wish(
-            Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded, boolean onlyCrashPoints) {}
+            Map<String, WorkloadSource> workloads,
+            Map<FaultFamily, String> excluded,
+            boolean onlyCrashPoints,
+            Set<String> omittedStrategies) {
+        public Wish(Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded, boolean onlyCrashPoints) {
+            this(workloads, excluded, onlyCrashPoints, Set.of());
+        }
+    }
 
     /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
     public Scope(SearchedSystem system, Wish wish) {
@@ -153,6 +175,9 @@ public final class Scope {
         repertoire = new Repertoire(
                 workloads, faults, events(), sizes, system.options(), hasLeader, system.carriesMessages(), promises);
         consider(FaultFamily.STRICT_DISK.text(), wish.excluded().get(FaultFamily.STRICT_DISK));
+        wish.omittedStrategies().stream()
+                .sorted()
+                .forEach(name -> consider("strategy " + name, "excluded by --without-strategies"));
         if (wish.onlyCrashPoints() && !hasCrashPoints()) {
             throw new SearchedSystem.UnfitException(
                     "--crash-points needs FUSE disks on this machine, the faults of kill and disk or of power, and a store that promises to survive a crash of all nodes.");
@@ -179,6 +204,10 @@ public final class Scope {
         if (upgrades.isEmpty()) {
             throw new SearchedSystem.UnfitException("No node can be upgraded: " + upgradeObstacle + ".");
         }
+    }
+
+    boolean includes(Strategy strategy) {
+        return !wish.omittedStrategies().contains(strategy.name());
     }
 
     List<FaultTemplate> upgrades() {

@@ -142,7 +142,7 @@ final class EpisodesTest {
         earlier.add(
                 Entry.of(new Entry.Episode(
                         1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true, none, none, none,
-                        null, null, null)),
+                        null, null, null, "")),
                 Path.of(""));
         Scope scope = scope(THREE, FaultFamily.DELAY, FaultFamily.FAILPOINT, FaultFamily.DAMAGE);
         Episodes episodes = new Episodes(THREE, scope, 1, earlier);

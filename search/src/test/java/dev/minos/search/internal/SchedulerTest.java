@@ -23,6 +23,11 @@ import org.junit.jupiter.api.Test;
 final class SchedulerTest {
     private record Fixed(double share, long millis) implements Strategy {
         @Override
+        public String name() {
+            return "fixed";
+        }
+
+        @Override
         public double share(DrawContext context) {
             return share;
         }

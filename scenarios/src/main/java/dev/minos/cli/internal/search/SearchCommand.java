@@ -43,11 +43,13 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -150,6 +152,14 @@ public final class SearchCommand implements Callable<Integer> {
     private List<String> without = new ArrayList<>();
 
     @Option(
+            names = "--without-strategies",
+            paramLabel = "NAME",
+            split = ",",
+            hidden = true,
+            description = "Give these strategies no time, to measure what they add to a search.")
+    private List<String> withoutStrategies = new ArrayList<>();
+
+    @Option(
             names = "--upgrade-to",
             paramLabel = "BUILD",
             description = "Also upgrade nodes to this build, as in 'minos run'. Default: the system file's, or none.")
@@ -240,7 +250,8 @@ public final class SearchCommand implements Callable<Integer> {
         KnownFindings accepted = known == null ? KnownFindings.NONE : KnownFindings.read(known);
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         Place place = system(maelstrom);
-        Scope.Wish wish = new Scope.Wish(workloads(place, maelstrom), excluded(place), crashPoints);
+        Scope.Wish wish =
+                new Scope.Wish(workloads(place, maelstrom), excluded(place), crashPoints, omittedStrategies());
         if (leastJobs > 1 && !place.isLocal() && !place.carriesMessages()) {
             throw new UsageException("--jobs needs clusters that Minos starts on this machine.");
         }
@@ -330,6 +341,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("episodes", own.episodes());
         document.put("passed", own.passed());
         document.put("situations", own.situations());
+        document.put("strategies", own.strategies());
         document.put("neverMet", own.coverage().neverMet());
         document.put("findings", own.newFindings());
         document.put("known", own.known());
@@ -430,6 +442,15 @@ public final class SearchCommand implements Callable<Integer> {
         with.forEach(name -> excluded.remove(family(name)));
         without.forEach(name -> excluded.put(family(name), "excluded by --without"));
         return excluded;
+    }
+
+    private Set<String> omittedStrategies() {
+        if (crashPoints && !withoutStrategies.isEmpty()) {
+            throw new UsageException("--crash-points runs only the sweep: omit --without-strategies.");
+        }
+        return withoutStrategies.stream()
+                .map(name -> OptionValues.named("optional strategy", name, Scope.OPTIONAL_STRATEGIES, one -> one))
+                .collect(Collectors.toSet());
     }
 
     private static FaultFamily family(String name) {

@@ -43,6 +43,9 @@ public interface Strategy {
     record Outcome(
             Draft draft, Scenario scenario, RunEvents events, CrashRecord crashes, Duration took, boolean hasPassed) {}
 
+    /** Journals store this name with each of the strategy's episodes. */
+    String name();
+
     /** Returns the strategy's relative claim to time, or 0 if it cannot run on this cluster. */
     double share(DrawContext context);
 

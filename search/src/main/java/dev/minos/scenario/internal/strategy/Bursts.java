@@ -11,6 +11,11 @@ public final class Bursts implements Strategy.First {
     public final List<String> waiting = new ArrayList<>();
 
     @Override
+    public String name() {
+        return "bursts";
+    }
+
+    @Override
     public boolean isDue(DrawContext context) {
         return !waiting.isEmpty()
                 && !context.isSingleNode()

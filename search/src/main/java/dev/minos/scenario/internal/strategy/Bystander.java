@@ -27,6 +27,11 @@ public final class Bystander implements Strategy {
     private boolean hasRun;
 
     @Override
+    public String name() {
+        return "bystander";
+    }
+
+    @Override
     public double share(DrawContext context) {
         boolean suits = context.size() >= 5 && !context.cluster().snapshotsOften() && !context.has(Need.PACKETS);
         boolean deposes =

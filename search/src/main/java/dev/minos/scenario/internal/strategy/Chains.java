@@ -18,6 +18,11 @@ public final class Chains implements Strategy {
                 && context.faults().stream().anyMatch(ChainPlan::suits);
     }
 
+    @Override
+    public String name() {
+        return "chains";
+    }
+
     /** Without a leader, their faults have no elections to aim at. */
     @Override
     public double share(DrawContext context) {

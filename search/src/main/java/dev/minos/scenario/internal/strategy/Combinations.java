@@ -73,6 +73,11 @@ public final class Combinations implements Strategy {
         this.services = List.copyOf(services);
     }
 
+    @Override
+    public String name() {
+        return "combinations";
+    }
+
     /** It is never 0, so that every cluster has something to run. */
     @Override
     public double share(DrawContext context) {

@@ -24,6 +24,11 @@ public final class Contention implements Strategy {
     private double weight = 1;
 
     @Override
+    public String name() {
+        return "contention";
+    }
+
+    @Override
     public double share(DrawContext context) {
         boolean hasTransactions = context.workloads().stream().anyMatch(WorkloadSource.TRANSACTIONS::contains);
         // With one fixed primary, faults have few situations to reach, and what remains is its concurrency control.

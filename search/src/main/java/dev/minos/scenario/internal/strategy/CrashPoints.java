@@ -99,6 +99,11 @@ public final class CrashPoints implements Strategy {
         visited.put(FileStep.parse(step), faults.size());
     }
 
+    @Override
+    public String name() {
+        return "crash-points";
+    }
+
     /** A step may carry another kind of record each time, so one that has been struck is still worth some time. */
     @Override
     public double share(DrawContext context) {

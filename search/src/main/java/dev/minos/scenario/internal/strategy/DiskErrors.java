@@ -75,6 +75,11 @@ public final class DiskErrors implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "disk-errors";
+    }
+
+    @Override
     public double share(DrawContext context) {
         double ofClusters = context.elects() ? Share.DISK_ERRORS_BESIDE_CHAINS : Share.DISK_ERRORS;
         double ofOneNode = hasRun ? Share.DISK_ERRORS_OF_ONE_NODE : Share.DISK_ERRORS_UNTRIED;

@@ -42,6 +42,11 @@ public final class Lag implements Strategy {
     private boolean awaitsResult;
 
     @Override
+    public String name() {
+        return "lag";
+    }
+
+    @Override
     public double share(DrawContext context) {
         boolean suits = context.size() >= 3 && context.cluster().snapshotsOften();
         boolean mayWork = suits

@@ -76,6 +76,11 @@ public final class Operations implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "operations";
+    }
+
+    @Override
     public double share(DrawContext context) {
         // No other strategy makes up for the workloads that have not met an operation.
         boolean lacksPairs =

@@ -47,6 +47,11 @@ public final class Outages implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "outages";
+    }
+
+    @Override
     public double share(DrawContext context) {
         double usual = context.elects() ? Share.OUTAGES_BESIDE_CHAINS : Share.OUTAGES;
         double share = untried(context).isEmpty() ? usual : Share.OUTAGES_UNTRIED;

@@ -36,6 +36,10 @@ public record PlannedEpisode(
         return drawn.number();
     }
 
+    public String strategy() {
+        return author == null ? "repeat" : author.name();
+    }
+
     public Scenario fitted() {
         return parts.get(0);
     }

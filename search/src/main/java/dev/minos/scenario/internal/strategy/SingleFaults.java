@@ -77,6 +77,11 @@ public final class SingleFaults implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "single-faults";
+    }
+
+    @Override
     public double share(DrawContext context) {
         if (untried(context).findAny().isPresent()) {
             return Share.UNTRIED_FAULTS;

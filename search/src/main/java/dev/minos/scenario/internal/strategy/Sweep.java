@@ -164,6 +164,11 @@ public final class Sweep implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "sweep";
+    }
+
+    @Override
     public double share(DrawContext context) {
         SweepRecord known = record;
         boolean isEarly = known == null || due(known).filter(known::isOpen).anyMatch(this::goesAhead);

@@ -49,6 +49,11 @@ public final class TimeoutTrial implements Strategy.First {
     }
 
     @Override
+    public String name() {
+        return "timeout-trial";
+    }
+
+    @Override
     public boolean isDue(DrawContext context) {
         ClusterSettings cluster = context.cluster();
         return !isProven && cluster.hasShortenedTimeouts() && cluster.nodes() > 1 && !cluster.isRelaxed();

@@ -34,6 +34,11 @@ public record Upgrades(List<FaultTemplate> allowed) implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "upgrades";
+    }
+
+    @Override
     public double share(DrawContext context) {
         return allowed.isEmpty() || context.isSingleNode() ? 0 : Share.UPGRADES;
     }

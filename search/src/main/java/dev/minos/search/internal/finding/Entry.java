@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.scenario.internal.strategy.Sweep;
 import dev.minos.scenario.internal.strategy.SweepRecord;
+import dev.minos.scenario.internal.strategy.SweepRecord.Attempt;
 import dev.minos.scenario.internal.strategy.Tour;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -109,6 +110,7 @@ public record Entry(
      * @param profile what had been measured of the store by its end; null in the journals of earlier releases
      * @param results null if it could not run, and in the journals of earlier releases
      * @param time null if it could not run, and in the journals of earlier releases
+     * @param strategy the name of the strategy that drew it; empty in the journals of earlier releases
      */
     public record Episode(
             long number,
@@ -132,7 +134,8 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> companions,
             @Nullable Time time,
             @Nullable StoreProfile profile,
-            @Nullable Results results) {
+            @Nullable Results results,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String strategy) {
         /** The workloads that have a verdict. */
         public List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());

@@ -158,7 +158,8 @@ public record EpisodeResult(
                                 .map(one -> one.finding().key() + one.finding().run())
                                 .distinct()
                                 .toList(),
-                        covered));
+                        covered),
+                episode.strategy());
     }
 
     private Entry.Outcome outcome(RunResult one) {
@@ -187,8 +188,29 @@ public record EpisodeResult(
         boolean isProbe = episode.isProbe();
         List<String> none = List.of();
         return new Entry.Episode(
-                number, name, nodes, plan, choices, failed, reason, 0, 0, failover, none, none, "", 0, isProbe, false,
-                none, none, none, null, profile, null);
+                number,
+                name,
+                nodes,
+                plan,
+                choices,
+                failed,
+                reason,
+                0,
+                0,
+                failover,
+                none,
+                none,
+                "",
+                0,
+                isProbe,
+                false,
+                none,
+                none,
+                none,
+                null,
+                profile,
+                null,
+                episode.strategy());
     }
 
     private String workload(RunResult one) {

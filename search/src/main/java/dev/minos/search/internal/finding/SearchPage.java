@@ -75,7 +75,7 @@ public record SearchPage(SearchRecord search, Path home) {
                         outcome == Conclusion.EXPECTED,
                         Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),
                 findings,
-                facts(),
+                List.of(facts(), strategies()),
                 pairs(),
                 situations(),
                 steps(),
@@ -223,6 +223,27 @@ public record SearchPage(SearchRecord search, Path home) {
         Markup totals = Page.facts("Totals", facts);
         return Markup.of(
                 "<section class=\"run\" id=\"tried\"><h2>What was tried</h2>{}{}</section>", totals, block(commands));
+    }
+
+    private Markup strategies() {
+        List<Markup> rows = new ArrayList<>();
+        search.strategies().forEach((name, totals) -> {
+            Stream<String> counts = Stream.of(
+                            totals.episodes(),
+                            totals.judged(),
+                            totals.faults(),
+                            totals.leaderChanges(),
+                            totals.firstFindings())
+                    .map(count -> Formats.count(count));
+            List<Markup> cells = Stream.concat(Stream.of(Formats.duration(totals.millis() * 1_000_000)), counts)
+                    .map(text -> Markup.of("<td class=\"n\">{}</td>", text))
+                    .toList();
+            rows.add(Markup.of("<tr><th scope=\"row\">{}</th>{}</tr>", Formats.visible(name, 40), cells));
+        });
+        List<String> columns =
+                List.of("time", "episodes", "with a verdict", "faults", "changes of the leader", "first findings");
+        String hint = "Faults and changes of the leader count only in episodes with a verdict.";
+        return table("strategies", "Strategies", hint, "strategy", columns, rows);
     }
 
     private Markup situations() {

@@ -57,6 +57,7 @@ public final class SearchRecord {
     final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
+    private final StrategyTotals strategies = new StrategyTotals();
     private final SearchVerdict verdict = new SearchVerdict(this);
 
     private Shards shards = new Shards(List.of(), false);
@@ -168,6 +169,7 @@ public final class SearchRecord {
     private void add(Entry.Episode episode) {
         episodes++;
         coverage.add(episode);
+        strategies.add(episode);
         operations += episode.operations();
         millis += episode.millis();
         failover = episode.failover();
@@ -317,6 +319,10 @@ public final class SearchRecord {
                 .map(FaultText::name)
                 .collect(Collectors.joining(", "));
         return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
+    }
+
+    public Map<String, StrategyTotals.Totals> strategies() {
+        return strategies.byName();
     }
 
     public Coverage coverage() {

@@ -38,7 +38,8 @@ final class SearchRecordTest {
                     List.of(),
                     null,
                     null,
-                    null);
+                    null,
+                    "");
             search.add(Entry.of(episode), Path.of(""));
         }
         return search;
@@ -72,7 +73,8 @@ final class SearchRecordTest {
                 List.of(),
                 null,
                 null,
-                null);
+                null,
+                "");
         for (int i = 0; i < times; i++) {
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -107,7 +109,8 @@ final class SearchRecordTest {
                             none,
                             time,
                             null,
-                            null)),
+                            null,
+                            "")),
                     Path.of(""));
         }
         assertEquals("5 faults took effect in episodes with a verdict, 2.5 a minute.", search.faultRate());
