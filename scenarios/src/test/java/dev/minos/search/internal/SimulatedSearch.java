@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A search of a simulated store, in one job, that runs only as far as its callers ask. It belongs to one thread. */
 final class SimulatedSearch {
@@ -52,24 +52,33 @@ final class SimulatedSearch {
 
     private Ran runNext(Path directory) throws IOException {
         PlannedEpisode next = episodes.next(ran.size() + 1L, use);
-        boolean hasDisks = Objects.requireNonNull(use.settings).needs().contains(Need.DISK);
+        List<RunResult> results = run(store, next, use, directory);
+        record(episodes, use, next, results);
+        return new Ran(next, results.get(0).took().toMillis());
+    }
+
+    static List<RunResult> run(SimulatedStore store, PlannedEpisode next, ClusterUse use, Path directory)
+            throws IOException {
+        boolean hasDisks = use.settings != null && use.settings.needs().contains(Need.DISK);
         List<RunResult> results = new ArrayList<>();
         for (Scenario part : next.parts()) {
             results.add(store.run(part, hasDisks, use.episodes == 0, directory));
         }
+        return results;
+    }
+
+    /** Reports an episode as {@link Search} does, and returns what that adds to the journal. */
+    static List<Entry> record(Episodes episodes, ClusterUse use, PlannedEpisode next, List<RunResult> results)
+            throws IOException {
         RunResult result = results.get(0);
-        RunEvents events = RunEvents.read(directory);
-        String gap = episodes.ended(use, next, result, events, CrashRecord.read(directory), 1_000);
-        episodes.judged(next.drawn().draft(), CrashRecord.read(directory), result.conclusion());
-        episodes.recorded(EpisodeResult.of(next, results, any -> true)
-                .entry(
-                        episodes.profile(),
-                        events,
-                        CrashRecord.read(directory),
-                        gap,
-                        List.of(),
-                        List.of(),
-                        new Entry.Time(0, Map.of(), 0)));
-        return new Ran(next, result.took().toMillis());
+        RunEvents events = RunEvents.read(result.directory());
+        CrashRecord crashes = CrashRecord.read(result.directory());
+        String gap = episodes.ended(use, next, result, events, crashes, 1_000);
+        episodes.judged(next.drawn().draft(), crashes, result.conclusion());
+        Entry.Episode entry = EpisodeResult.of(next, results, any -> true)
+                .entry(episodes.profile(), events, crashes, gap, List.of(), List.of(), new Entry.Time(0, Map.of(), 0));
+        episodes.recorded(entry);
+        return Stream.concat(Stream.of(Entry.of(entry)), episodes.takeSweepEntries().stream())
+                .toList();
     }
 }
