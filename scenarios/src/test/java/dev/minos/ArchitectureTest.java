@@ -113,6 +113,7 @@ final class ArchitectureTest {
             "search.internal.finding",
             "scenario.internal.strategy",
             "scenario.internal.generate",
+            "scenario.internal.sweep",
             "report.internal.html",
             "scenario.internal.output.JUnitXml",
             // "Did you mean"

@@ -18,7 +18,7 @@ import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.strategy.Lag;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
-import dev.minos.scenario.internal.strategy.Sweep;
+import dev.minos.scenario.internal.sweep.Sweep;
 import dev.minos.search.internal.finding.Coverage;
 import dev.minos.search.internal.finding.SearchRecord;
 import java.io.IOException;

@@ -4,8 +4,6 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Trees;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.CoverageProperties.Ran;
 import dev.minos.search.internal.finding.Entry;
@@ -18,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** A search of a simulated store, in one job, that runs only as far as its callers ask. It belongs to one thread. */
 final class SimulatedSearch {
@@ -70,15 +67,11 @@ final class SimulatedSearch {
     /** Reports an episode as {@link Search} does, and returns what that adds to the journal. */
     static List<Entry> record(Episodes episodes, ClusterUse use, PlannedEpisode next, List<RunResult> results)
             throws IOException {
-        RunResult result = results.get(0);
-        RunEvents events = RunEvents.read(result.directory());
-        CrashRecord crashes = CrashRecord.read(result.directory());
-        String gap = episodes.ended(use, next, result, events, crashes, 1_000);
-        episodes.judged(next.drawn().draft(), crashes, result.conclusion());
-        Entry.Episode entry = EpisodeResult.of(next, results, any -> true)
-                .entry(episodes.profile(), events, crashes, gap, List.of(), List.of(), new Entry.Time(0, Map.of(), 0));
-        episodes.recorded(entry);
-        return Stream.concat(Stream.of(Entry.of(entry)), episodes.takeSweepEntries().stream())
-                .toList();
+        EpisodeResult judged = EpisodeResult.of(next, results, any -> true);
+        FinishedEpisode finished = FinishedEpisode.read(judged, 1_000);
+        String gap = episodes.ended(use, finished);
+        Entry.Time time = new Entry.Time(0, Map.of(), 0);
+        return episodes.recorded(judged.entry(
+                episodes.profile(), finished.events(), finished.crashes(), gap, List.of(), List.of(), time));
     }
 }

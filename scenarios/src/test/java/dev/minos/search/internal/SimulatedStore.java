@@ -23,7 +23,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -87,8 +87,8 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
                         : method.invoke(this, arguments));
     }
 
-    Map<Measure, Long> start() {
-        return Map.of(Measure.START, 2 * restartMillis, Measure.START_CPU, restartMillis);
+    StoreProfile.Start start() {
+        return new StoreProfile.Start(2 * restartMillis, restartMillis);
     }
 
     boolean isLight() {

@@ -4,6 +4,7 @@ import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.Strategy;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one job's cluster, and how long they have been used. The lock of {@link Episodes} guards it. */
@@ -17,8 +18,9 @@ final class ClusterUse {
     /** The settings were drawn for this election timeout, in milliseconds; 0 is the store's own. */
     long timeout;
 
-    /** Whether the cluster is that of the sweep, which no other strategy uses. */
-    boolean sweeps;
+    /** The strategy that has the cluster to itself; null if all share it. */
+    @Nullable
+    Strategy owner;
 
     int episodes;
     long millis;
@@ -26,10 +28,21 @@ final class ClusterUse {
     ClusterSettings begin(ClusterSettings drawn, long shortened) {
         settings = drawn;
         timeout = shortened;
-        sweeps = false;
+        owner = null;
         episodes = 0;
         millis = 0;
         return drawn;
+    }
+
+    /** The next episode runs on a cluster of this strategy's own, which is kept for as long as the strategy allows. */
+    ClusterSettings giveTo(Strategy strategy) {
+        Strategy.OwnCluster own = strategy.ownCluster().orElseThrow();
+        if (!strategy.equals(owner) || episodes >= own.episodes()) {
+            begin(own.settings(), 0);
+        }
+        owner = strategy;
+        settings = own.settings();
+        return own.settings();
     }
 
     boolean isOfOneNode() {

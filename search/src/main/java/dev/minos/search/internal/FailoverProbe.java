@@ -10,10 +10,12 @@ import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Handling;
+import dev.minos.scenario.internal.generate.Observation;
+import dev.minos.scenario.internal.generate.Observation.Failover;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
@@ -22,9 +24,7 @@ import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.search.internal.finding.SearchRecord;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +42,9 @@ final class FailoverProbe implements Strategy.First {
     private static final long UNSEEN_FAILOVER = 10_000;
     private static final int NODES_WITHOUT_LEADER = 3;
     private static final int WRITES = 30;
+
+    private static final Handling HANDLING =
+            Handling.USUAL.measuring(Handling.Measures.FAILOVER).withoutBudget();
 
     final long longest;
     private final SearchedSystem system;
@@ -96,11 +99,6 @@ final class FailoverProbe implements Strategy.First {
     }
 
     @Override
-    public boolean isProbe() {
-        return true;
-    }
-
-    @Override
     public Draft draw(DrawContext context) {
         boolean measures = isPending(context);
         int node = measures ? probes++ % context.size() : 0;
@@ -122,7 +120,7 @@ final class FailoverProbe implements Strategy.First {
                     When.then(0).inject(away, longest), elected.inject(away, Millis.USUAL_FAILOVER, WRITES, longest));
         }
         Draft draft = new Draft(
-                TrafficProfile.IMPATIENT, steps, List.of(context.repertoire().mainWorkload()));
+                TrafficProfile.IMPATIENT, steps, List.of(context.repertoire().mainWorkload()), HANDLING);
         measuring = measures ? draft : null;
         return draft;
     }
@@ -141,12 +139,12 @@ final class FailoverProbe implements Strategy.First {
     }
 
     /** Completes what an episode has shown, and decides whether the measurement must be repeated. */
-    void measure(Draft draft, RunResult result, List<Long> changes, StoreProfile before, Map<Measure, Long> seen) {
-        StoreProfile after = before.after(seen);
+    Observation measure(Draft draft, RunResult result, List<Long> changes, StoreProfile before, Observation usual) {
+        StoreProfile after = before.after(usual);
         boolean wasStarved = !after.knowsFailover() && after.clientTimeout() > before.clientTimeout();
         probes = wasStarved ? 0 : probes;
         if (!draft.equals(measuring)) {
-            return;
+            return usual;
         }
         measuring = null;
         Workload workload = result.scenario().workload();
@@ -161,41 +159,43 @@ final class FailoverProbe implements Strategy.First {
         long length = first == null ? 0 : (first.toNanos() - first.fromNanos()) / 1_000_000;
         // Without a reported leader only the stall shows an election, and the longest is that of the leader's loss.
         long election = changes.isEmpty() ? stall : Measurements.election(result.windows(), changes.subList(0, 1));
-        seen.put(Measure.ELECTION, changes.isEmpty() && stall < Millis.LEAST_FAILOVER ? 0 : election);
+        Observation seen = usual.withElection(changes.isEmpty() && stall < Millis.LEAST_FAILOVER ? 0 : election);
         boolean wasImpatient = workload.timeout().toMillis() < Millis.PATIENT_CLIENT;
         boolean wasUnserved = length >= IMPATIENT_WAIT && stall > IMPATIENT_WAIT / 2;
         boolean hidesLeader = !scope.repertoire().reportsLeader() && !system.carriesMessages();
         if (wasImpatient && wasUnserved && !Measurements.hasFailedOver(result)) {
             needsPatientClients = true;
-            seen.keySet().removeAll(Set.of(Measure.FAILOVER, Measure.NO_FAILOVER));
             probes = 0;
+            return seen.withFailover(new Failover(0, seen.failover().least(), false));
         } else if (!after.knowsFailover() && result.conclusion() == Conclusion.EXPECTED && !changes.isEmpty()) {
             // The failover was too quick to count as a stall.
-            seen.put(Measure.FAILOVER, Math.max(Millis.LEAST_FAILOVER, election * 3 / 2));
+            return seen.withFailover(Math.max(Millis.LEAST_FAILOVER, election * 3 / 2));
         } else if (!wasStarved && changes.isEmpty() && after.failsOver() && scope.needsFailover() && !leaderLingers) {
             leaderLingers = true;
             probes = 0;
         } else if (!wasStarved && !after.knowsFailover() && after.failsOver() && hidesLeader) {
-            measureWithoutStall(result, length, seen);
+            return measureWithoutStall(result, length, seen);
         }
+        return seen;
     }
 
     /** Only a long fault tells a store that needs no failover from one whose lost node serves until it is replaced. */
-    private void measureWithoutStall(RunResult result, long length, Map<Measure, Long> seen) {
+    private Observation measureWithoutStall(RunResult result, long length, Observation seen) {
         Availability served = Availability.of(result);
         if (served.share(Workload.WRITE, Availability.Scope.MINORITY).percent() < 40
                 && served.share(Workload.WRITE, Availability.Scope.MAJORITY).percent() > 80) {
             dispensable++;
         }
         if (Measurements.hasFailedOver(result) || (leaderLingers && result.conclusion() == Conclusion.VIOLATED)) {
-            seen.put(Measure.FAILOVER, Math.max(Millis.LEAST_FAILOVER, length * 2 / 3));
+            return seen.withFailover(Math.max(Millis.LEAST_FAILOVER, length * 2 / 3));
         } else if (!leaderLingers && probes >= result.scenario().nodes()) {
             leaderLingers = true;
             // One node stands for all if they have behaved alike.
             probes = dispensable >= probes ? probes - 1 : 0;
         } else if (probes >= result.scenario().nodes()) {
             // The store needs no failover, so faults have nothing to outlast.
-            seen.put(Measure.FAILOVER, Millis.USUAL_FAILOVER / 2);
+            return seen.withFailover(Millis.USUAL_FAILOVER / 2);
         }
+        return seen;
     }
 }

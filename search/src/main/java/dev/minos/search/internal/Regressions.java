@@ -56,8 +56,8 @@ final class Regressions implements Strategy.First {
 
     /** Returns the findings whose scenario an episode ran. It says nothing about them unless all its faults struck. */
     List<String> retriedBy(PlannedEpisode episode, int strikes) {
-        boolean isRetry = episode.author() == null
-                && strikes >= episode.fitted().plan().steps().size();
+        boolean isRetry =
+                episode.isRepeat() && strikes >= episode.fitted().plan().steps().size();
         String text = isRetry ? ScenarioYaml.text(episode.fitted()) : "";
         return texts.keySet().stream()
                 .filter(name -> text.equals(texts.get(name)))

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the strategy that is furthest below its {@linkplain Strategy#share share}. The time of each episode is credited to
@@ -75,17 +74,12 @@ final class Scheduler {
         charge(author, ASSUMED_MILLIS);
     }
 
-    /**
-     * @param author null if the episode was not scheduled
-     * @param wasOverloaded whether the machine, and not the strategy, is to blame if it has no verdict
-     */
-    void ended(@Nullable Strategy author, Strategy.Outcome outcome, boolean wasOverloaded) {
+    /** @param wasOverloaded whether the machine, and not the strategy, is to blame if it has no verdict */
+    void ended(Strategy author, Strategy.Outcome outcome, boolean wasOverloaded) {
         for (Strategy strategy : accounts.keySet()) {
             strategy.learn(outcome);
         }
-        if (author == null) {
-            return;
-        }
+
         charge(author, outcome.took().toMillis() - ASSUMED_MILLIS);
         if (author.ended(outcome) && outcome.hasPassed()) {
             account(author).halvings = 0;

@@ -29,8 +29,8 @@ import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.CrashPoints;
-import dev.minos.scenario.internal.strategy.Sweep;
 import dev.minos.scenario.internal.strategy.Upgrades;
+import dev.minos.scenario.internal.sweep.Sweep;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.FaultText;
 import dev.minos.system.Capability;
@@ -359,7 +359,7 @@ public final class Scope {
     }
 
     /** Replicas repair most damage, so a sweep has a single node if the store serves with one. */
-    Sweep sweep(Sweep.Part part) {
+    Sweep sweep(Sweep.Part part, Sweep.Log log) {
         List<ClusterSettings> clusters = new ArrayList<>();
         if (system.sizes().contains(1) && !system.capabilities().contains(Capability.SHARDED)) {
             ClusterSettings single = new ClusterSettings(1, Map.of(), Set.of(Need.DISK));
@@ -372,7 +372,8 @@ public final class Scope {
                 new CrashPoints.Rules(system.promises(), swept, crashRules().isStrict(), wish.onlyCrashPoints()),
                 part,
                 new Generator(repertoire, 0).context(clusters.get(0), StoreProfile.UNKNOWN),
-                clusters.stream().distinct().toList());
+                clusters.stream().distinct().toList(),
+                log);
     }
 
     public Repertoire repertoire() {

@@ -14,7 +14,7 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
@@ -183,7 +183,7 @@ public final class Search {
         public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
             // The preflight is no part of a start.
             Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
-            Map<Measure, Long> start = madeNanos == 0 ? null : Measurements.start(system.cluster(), took);
+            StoreProfile.Start start = madeNanos == 0 ? null : Measurements.start(system.cluster(), took);
             super.whenStarted(system, stopped);
             hasStarted = true;
             isUp = true;
@@ -196,7 +196,7 @@ public final class Search {
 
         /** A store may refuse all work after an I/O error, so the plan then goes on to its restart. */
         private boolean mustHeal(PlannedEpisode episode, Duration time) {
-            boolean mustEnd = episode.author() != null && (left().isNegative() || index >= limit.allowed());
+            boolean mustEnd = !episode.isRepeat() && (left().isNegative() || index >= limit.allowed());
             SystemUnderTest running = cluster;
             return time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0
                     && (running == null || !Measurements.hasMetError(running.cluster()));
@@ -266,7 +266,7 @@ public final class Search {
     }
 
     private synchronized long nextNumber() {
-        listener.progress(directory.own(), episodes.sweepProgress());
+        listener.progress(directory.own(), episodes.progress());
         return ++lastNumber;
     }
 
@@ -284,8 +284,8 @@ public final class Search {
 
     private void episode(Job job) throws IOException, InterruptedException {
         PlannedEpisode next = episodes.next(nextNumber(), job.use);
-        if (job.use.sweeps && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
-            // The data of other episodes would change the calls.
+        if (job.use.owner != null && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
+            // The data of other episodes would disturb its owner.
             job.warm.discard();
         }
         // Large values may overwhelm a store whose timeouts the search has shortened, so that is a last resort.
@@ -304,7 +304,7 @@ public final class Search {
         if ((isBulky && episodes.isRestartCheap())
                 || (probesValues
                         && (job.use.timeout > 0
-                                || (job.use.sweeps && episodes.profile().start() < Millis.USUAL_RECOVERY)))) {
+                                || (job.use.owner != null && episodes.profile().start() < Millis.USUAL_RECOVERY)))) {
             job.warm.discard();
         }
     }
@@ -335,7 +335,7 @@ public final class Search {
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
         boolean hasPassed = results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
-        if (hasPassed && job.use.sweeps && scope.padsValues() && !knowsValues.get()) {
+        if (hasPassed && job.use.owner != null && scope.padsValues() && !knowsValues.get()) {
             // The probe of the values follows, but another job may end its recording first.
             episodes.awaitValues();
         }
@@ -381,12 +381,14 @@ public final class Search {
             return List.of();
         }
         Path run = result.directory();
-        RunEvents events = RunEvents.read(run);
-        CrashRecord crashes = CrashRecord.read(run);
+
         // The first phase is the start of the cluster.
         Map<String, Long> phases = job.warm.phaseMillis();
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
-        String gap = episodes.ended(job.use, next, result, events, crashes, checkMillis);
+        FinishedEpisode finished = FinishedEpisode.read(judged, checkMillis);
+        RunEvents events = finished.events();
+        CrashRecord crashes = finished.crashes();
+        String gap = episodes.ended(job.use, finished);
         if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
             gap = "None of its faults took effect.";
         }
@@ -396,8 +398,7 @@ public final class Search {
         results.forEach(one -> suspects.warn(number, one, listener::line));
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         judged.gatherClusterFiles();
-        boolean isExcused = !judged.hasFailed() && result.conclusion() == Conclusion.VIOLATED;
-        episodes.judged(next.drawn().draft(), crashes, isExcused ? Conclusion.UNKNOWN : result.conclusion());
+
         if (!judged.hasFailed()) {
             List<String> names = regressions.retriedBy(next, events.strikes().size());
             record(judged.entry(episodes.profile(), events, crashes, gap, List.of(), names, time));
@@ -472,9 +473,7 @@ public final class Search {
     }
 
     private void record(Entry.Episode episode) throws IOException {
-        directory.add(Entry.of(episode));
-        episodes.recorded(episode);
-        for (Entry entry : episodes.takeSweepEntries()) {
+        for (Entry entry : episodes.recorded(episode)) {
             directory.add(entry);
         }
     }

@@ -7,7 +7,6 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
-import dev.minos.scenario.internal.strategy.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +34,11 @@ final class StrategyPicker {
         this.isSharded = isSharded;
     }
 
-    /** Returns whether the next cluster is to be that of the sweep. */
-    boolean isSweepDue(long timeout, StoreProfile profile) {
+    /** Returns the strategy whose turn it is, if it has clusters of its own. */
+    Optional<Strategy> dueOwner(long timeout, StoreProfile profile) {
         int nodes = generator.repertoire().sizes().get(0);
         return first(one -> share(one, nodes, timeout, profile) > 0, timeout, profile)
-                .filter(Sweep.class::isInstance)
-                .isPresent();
+                .filter(one -> one.ownCluster().isPresent());
     }
 
     /** Draws a cluster for the strategy whose turn it is. The election timeout is 0 for the store's own. */
@@ -54,7 +52,7 @@ final class StrategyPicker {
                 one -> isSingleDue && one.suitsOneNode() && share(one, 1, timeout, profile) > 0, timeout, profile);
         single = ofSingle.isPresent() ? use : single;
         int nodes = ofSingle.isPresent() ? 1 : sizes.get(0);
-        Predicate<Strategy> canRun = one -> !(one instanceof Sweep) && share(one, nodes, timeout, profile) > 0;
+        Predicate<Strategy> canRun = one -> one.ownCluster().isEmpty() && share(one, nodes, timeout, profile) > 0;
         Strategy first = ofSingle.or(() -> first(canRun, timeout, profile)).orElseThrow();
         return generator.cluster(number, timeout, profile, requirements(first, nodes, profile));
     }
@@ -65,14 +63,12 @@ final class StrategyPicker {
         Predicate<Strategy> suits = context.isSingleNode()
                 ? Strategy::suitsOneNode
                 : one -> one.share(context) >= share(one, usual, timeout, context.profile());
-        Predicate<Strategy> canRun = one -> !(one instanceof Sweep) && one.share(context) > 0;
+        Predicate<Strategy> canRun = one -> one.ownCluster().isEmpty() && one.share(context) > 0;
         Predicate<Strategy> fits = canRun.and(suits.or(Strategy::goesFirst));
-        Strategy next = first(isPreferred.and(canRun), timeout, context.profile())
+        return first(isPreferred.and(canRun), timeout, context.profile())
                 .or(() -> scheduler.first(fits))
                 .or(() -> scheduler.first(canRun))
                 .orElseThrow();
-        scheduler.began(next);
-        return next;
     }
 
     /** A scheduled episode has taken this long. */

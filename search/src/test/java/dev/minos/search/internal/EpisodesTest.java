@@ -217,7 +217,10 @@ final class EpisodesTest {
                 new RunConditions(null, List.of()),
                 Cause.NONE,
                 Observations.NONE);
-        assertNull(episodes.ended(use, first, result, RunEvents.read(run), CrashRecord.read(run), 0));
+        assertNull(episodes.ended(
+                use,
+                new FinishedEpisode(
+                        first, result, result.conclusion(), RunEvents.read(run), CrashRecord.read(run), 0)));
 
         Scenario second = episodes.next(2, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
@@ -62,7 +63,8 @@ final class SchedulerTest {
                             new RunEvents(List.of(), List.of(), Set.of()),
                             new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                             Duration.ofMillis(author.millis()),
-                            pass || author.equals(SHORT)),
+                            pass || author.equals(SHORT),
+                            Conclusion.EXPECTED),
                     isOverloaded);
             all += author.millis();
             own += author.equals(LONG) ? author.millis() : 0;

@@ -111,7 +111,7 @@ final class GeneratorTest {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).forCluster(3, true), 1);
         Combinations combinations = new Combinations();
-        combinations.alsoAimAt(List.of("service.a", "service.b"));
+        combinations.started(List.of("service.a", "service.b"));
         ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
         Duration failover = Duration.ofSeconds(40);
         Set<String> atServices = new HashSet<>();

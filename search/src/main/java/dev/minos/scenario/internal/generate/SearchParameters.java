@@ -16,8 +16,8 @@ public interface SearchParameters {
         /** How long a cluster is kept, in times of its start. */
         int CLUSTER_LIFE_PER_START = 8;
 
-        /** The least length of a turn of the sweep, in the same unit. */
-        int SWEEP_TURN_PER_START = 4;
+        /** The least length of a turn of a strategy with clusters of its own, in the same unit. */
+        int OWN_TURN_PER_START = 4;
 
         /** Requests per second, for a store whose start takes much processor time. */
         int LEAST_RATE_PER_PROCESSOR = 200;

@@ -1,13 +1,11 @@
 package dev.minos.scenario.internal.generate;
 
+import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a search has measured of a store. Times are in milliseconds, and 0 until they have been measured.
@@ -41,61 +39,104 @@ public record StoreProfile(
     public static final StoreProfile UNKNOWN = assumed(0, 0, Millis.LEAST_MARGIN);
     private static final int SAMPLES = 7;
 
-    /** A time that was observed. The last five are conditions: 1 if they held, and 0 if not. */
-    public enum Measure {
-        START,
-        START_CPU,
-        RESTART,
-        CHECK,
-        FAILOVER,
-        /** Earlier stalls below this time were no failovers. */
-        LEAST_FAILOVER,
-        TIMEOUT,
-        ELECTION,
-        CHAIN_TOO_FAST,
-        TOO_LITTLE_TRAFFIC,
-        TOO_FEW_WRITES,
-        OVERLOADED,
-        NO_FAILOVER
-    }
+    /** @param cpuMillis the processor time that the nodes used meanwhile; 0 if it is unknown */
+    public record Start(long millis, long cpuMillis) {}
 
     public static StoreProfile assumed(long failover, long restart, long margin) {
         List<Long> stalls = failover == 0 ? List.of() : List.of(failover);
         return new StoreProfile(2 * restart, 0, 0, 0, stalls, 0, 0, 0, margin, 0, 1, true);
     }
 
-    /** Returns the profile after these observations. Nothing else changes a profile. */
-    public StoreProfile after(Map<Measure, Long> seen) {
-        long newTimeout = seen.getOrDefault(Measure.TIMEOUT, timeout);
-        List<Long> latest = new ArrayList<>(stalls);
-        latest.removeIf(stall -> newTimeout != timeout || stall < seen.getOrDefault(Measure.LEAST_FAILOVER, 0L));
-        Optional.ofNullable(seen.get(Measure.FAILOVER)).ifPresent(latest::add);
-        long moreSlack = Math.min(Millis.MOST_SLACK, leaderless + 2 * slack);
-        long moreMargin = Math.min(Millis.MOST_MARGIN, 2 * margin);
-        long lessMargin = Math.max(Millis.LEAST_MARGIN, margin * 4 / 5);
-        long morePatience = Math.min(4 * Millis.PATIENT_CLIENT, Math.max(Millis.PATIENT_CLIENT, 2 * clientTimeout));
+    /** Returns the profile after a cluster has started. */
+    public StoreProfile after(Start seen) {
         return new StoreProfile(
-                seen.getOrDefault(Measure.START, start),
-                seen.getOrDefault(Measure.START_CPU, startCpu),
-                mean(nodeStart, seen.get(Measure.RESTART)),
-                mean(check, seen.get(Measure.CHECK)),
-                List.copyOf(latest.subList(Math.max(0, latest.size() - SAMPLES), latest.size())),
-                newTimeout,
-                mean(newTimeout == timeout ? leaderless : 0, seen.get(Measure.ELECTION)),
-                newTimeout == timeout ? adapt(seen.get(Measure.CHAIN_TOO_FAST), slack, moreSlack, slack * 3 / 4) : 0,
-                adapt(seen.get(Measure.TOO_LITTLE_TRAFFIC), margin, moreMargin, lessMargin),
-                adapt(seen.get(Measure.TOO_FEW_WRITES), clientTimeout, morePatience, clientTimeout * 9 / 10),
-                adapt(seen.get(Measure.OVERLOADED), load, Math.max(Share.LEAST_LOAD, load / 2), (1 + 3 * load) / 4),
-                adapt(seen.get(Measure.NO_FAILOVER), failsOver, false, failsOver));
+                seen.millis,
+                seen.cpuMillis,
+                nodeStart,
+                check,
+                stalls,
+                timeout,
+                leaderless,
+                slack,
+                margin,
+                clientTimeout,
+                load,
+                failsOver);
+    }
+
+    /** Returns the profile after an episode. */
+    public StoreProfile after(Observation seen) {
+        Pace pace = seen.pace();
+        return new StoreProfile(
+                start,
+                startCpu,
+                mean(nodeStart, seen.restart()),
+                mean(check, seen.check()),
+                latest(stalls, seen.failover()),
+                timeout,
+                mean(leaderless, seen.election()),
+                slackAfter(pace),
+                marginAfter(pace),
+                clientTimeoutAfter(pace),
+                seen.wasOverloaded() ? Math.max(Share.LEAST_LOAD, load / 2) : (1 + 3 * load) / 4,
+                failsOver && !seen.failover().isAbsent());
+    }
+
+    /** Returns the profile after a trial of an election timeout. The times that were measured with another no longer hold. */
+    public StoreProfile withTimeout(long borne, long election, long failover) {
+        boolean isSame = borne == timeout;
+        return new StoreProfile(
+                start,
+                startCpu,
+                nodeStart,
+                check,
+                latest(isSame ? stalls : List.of(), Observation.Failover.of(failover)),
+                borne,
+                mean(isSame ? leaderless : 0, election),
+                isSame ? slack : 0,
+                margin,
+                clientTimeout,
+                load,
+                failsOver);
+    }
+
+    private static List<Long> latest(List<Long> stalls, Observation.Failover seen) {
+        List<Long> all = new ArrayList<>(stalls);
+        all.removeIf(stall -> stall < seen.least());
+        if (seen.millis() > 0) {
+            all.add(seen.millis());
+        }
+        return List.copyOf(all.subList(Math.max(0, all.size() - SAMPLES), all.size()));
+    }
+
+    private long slackAfter(Pace pace) {
+        return switch (pace) {
+            case CHAIN_TOO_FAST -> Math.min(Millis.MOST_SLACK, leaderless + 2 * slack);
+            case CHAIN_SUITED -> slack * 3 / 4;
+            default -> slack;
+        };
+    }
+
+    private long marginAfter(Pace pace) {
+        return switch (pace) {
+            case TOO_LITTLE_TRAFFIC -> Math.min(Millis.MOST_MARGIN, 2 * margin);
+            case TRAFFIC_SUITED -> Math.max(Millis.LEAST_MARGIN, margin * 4 / 5);
+            default -> margin;
+        };
+    }
+
+    private long clientTimeoutAfter(Pace pace) {
+        return switch (pace) {
+            case TOO_FEW_WRITES ->
+                Math.min(4 * Millis.PATIENT_CLIENT, Math.max(Millis.PATIENT_CLIENT, 2 * clientTimeout));
+            case TRAFFIC_SUITED, TOO_LITTLE_TRAFFIC -> clientTimeout * 9 / 10;
+            default -> clientTimeout;
+        };
     }
 
     /** One outlier raises this moving mean by at most a half. */
-    private static long mean(long old, @Nullable Long seen) {
-        return seen == null || seen == 0 ? old : old == 0 ? seen : (Math.min(seen, 2 * old) + old) / 2;
-    }
-
-    private static <T> T adapt(@Nullable Long condition, T unobserved, T held, T otherwise) {
-        return condition == null ? unobserved : condition > 0 ? held : otherwise;
+    private static long mean(long old, long seen) {
+        return seen == 0 ? old : old == 0 ? seen : (Math.min(seen, 2 * old) + old) / 2;
     }
 
     public boolean knowsFailover() {

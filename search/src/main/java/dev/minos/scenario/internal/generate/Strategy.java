@@ -1,12 +1,14 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One way to draw faults, to which the scheduler gives time. Workloads, data and clusters are chosen apart from it. It is
@@ -24,7 +26,11 @@ public interface Strategy {
     }
 
     /** A draft has faults and the traffic that they need. {@link Pairs} chooses the workloads if it names none. */
-    record Draft(TrafficProfile traffic, List<Plan.Step> steps, List<String> workloads) {
+    record Draft(TrafficProfile traffic, List<Plan.Step> steps, List<String> workloads, Handling handling) {
+        public Draft(TrafficProfile traffic, List<Plan.Step> steps, List<String> workloads) {
+            this(traffic, steps, workloads, Handling.USUAL);
+        }
+
         public Draft(TrafficProfile traffic, List<Plan.Step> steps) {
             this(traffic, steps, List.of());
         }
@@ -39,9 +45,22 @@ public interface Strategy {
         }
     }
 
-    /** @param draft as it was drawn; the store's promises may have ruled out some of its faults */
+    /**
+     * @param draft as it was drawn; the store's promises may have ruled out some of its faults
+     * @param hasPassed whether it has passed, and has tested enough for its kind
+     * @param conclusion {@link Conclusion#VIOLATED} only if the episode counts for a finding
+     */
     record Outcome(
-            Draft draft, Scenario scenario, RunEvents events, CrashRecord crashes, Duration took, boolean hasPassed) {}
+            Draft draft,
+            Scenario scenario,
+            RunEvents events,
+            CrashRecord crashes,
+            Duration took,
+            boolean hasPassed,
+            Conclusion conclusion) {}
+
+    /** @param episodes how many may run on it before it is replaced */
+    record OwnCluster(ClusterSettings settings, int episodes) {}
 
     /** Journals store this name with each of the strategy's episodes. */
     String name();
@@ -67,9 +86,29 @@ public interface Strategy {
         return true;
     }
 
-    /** Returns whether its faults only serve a measurement. */
-    default boolean isProbe() {
+    /** Returns the cluster that its next draw needs, if the data of other strategies' episodes would disturb it. */
+    default Optional<OwnCluster> ownCluster() {
+        return Optional.empty();
+    }
+
+    /** Returns whether it suits the first episode with random faults. */
+    default boolean opens(DrawContext context) {
         return false;
+    }
+
+    /** Returns whether it goes before others on a cluster that has run so many episodes. */
+    default boolean isUrgent(DrawContext context, int episodesOfCluster) {
+        return false;
+    }
+
+    /** Returns whether it has nothing left to try. */
+    default boolean isExhausted() {
+        return false;
+    }
+
+    /** Returns a few words for the progress line, if it has an end to work towards. */
+    default String progress() {
+        return "";
     }
 
     default boolean goesFirst() {
@@ -80,6 +119,18 @@ public interface Strategy {
 
     /** A strategy is told of each of its drafts that did not fit the store, or could not run. */
     default void dropped(Draft own) {}
+
+    /** A strategy is told of each of its drafts that was dropped only because it could not run beside other jobs. */
+    default void postponed(Draft own) {}
+
+    /** A cluster has started, with these services beside its nodes. */
+    default void started(List<String> services) {}
+
+    /** The limits of values are being probed, and {@link #valuesChanged} will follow. */
+    default void awaitValues() {}
+
+    /** Later episodes have values of other sizes. */
+    default void valuesChanged() {}
 
     /** A strategy is told of every episode of the search, whichever strategy drew it. */
     default void learn(Outcome any) {}

@@ -8,7 +8,11 @@ import java.util.List;
 
 /** Registers and transactions get a moment of contention without a fault, together if they can share a cluster. */
 public final class Bursts implements Strategy.First {
-    public final List<String> waiting = new ArrayList<>();
+    private final List<String> waiting;
+
+    public Bursts(List<String> workloads) {
+        waiting = new ArrayList<>(workloads);
+    }
 
     @Override
     public String name() {
@@ -28,5 +32,10 @@ public final class Bursts implements Strategy.First {
         List<String> taken = together.isEmpty() ? List.of(waiting.get(0)) : together;
         waiting.removeAll(taken);
         return new Draft(TrafficProfile.BURST, List.of(), taken);
+    }
+
+    @Override
+    public void postponed(Draft own) {
+        waiting.addAll(own.workloads());
     }
 }

@@ -2,10 +2,12 @@ package dev.minos.scenario.internal.strategy;
 
 import dev.minos.fault.Need;
 import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
+import java.util.List;
 
 /** Many changes of the leader in one episode, with faults around each election. This finds most mistakes in consensus. */
 public final class Chains implements Strategy {
@@ -35,6 +37,10 @@ public final class Chains implements Strategy {
 
         // The chains pay for the final reads, and then end, so that those find what a later fault would repair.
         long length = Math.max(context.profile().faultTime(), Math.min(30_000, 3_000 + 12 * election));
-        return new Draft(TrafficProfile.SPREAD, new ChainPlan(context).steps(length));
+        return new Draft(
+                TrafficProfile.SPREAD,
+                new ChainPlan(context).steps(length),
+                List.of(),
+                Handling.USUAL.measuring(Handling.Measures.ELECTIONS));
     }
 }

@@ -69,7 +69,8 @@ public final class Combinations implements Strategy {
     private record Step(FaultTemplate fault, String node, long hold, long longest) {}
 
     /** From now on, some faults hit these services in place of a node. */
-    public void alsoAimAt(List<String> services) {
+    @Override
+    public void started(List<String> services) {
         this.services = List.copyOf(services);
     }
 

@@ -8,10 +8,14 @@ import dev.minos.fault.ProcessFault;
 import dev.minos.fault.Target;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.system.internal.spi.Promises;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What can be done at a step. */
-enum Crash {
+public enum Crash {
     POWER(FaultKind.UNSYNC_DROP),
     KILL(FaultKind.KILL),
     TEAR(FaultKind.TORN_WRITE),
@@ -33,11 +37,29 @@ enum Crash {
         return step.previous().startsWith("write ") ? List.of(ERROR, POWER, TEAR, KILL) : List.of(KILL, POWER, ERROR);
     }
 
+    /** Returns those that the search and the store's promises allow. */
+    public static List<Crash> allowed(DrawContext context, Promises promises) {
+        Predicate<FaultKind> has = kind -> !context.faults(kind).isEmpty();
+        boolean hasPower =
+                has.test(FaultKind.UNSYNC_DROP) && promises.survives().contains(Promises.Hazard.POWER_FAILURE);
+        return Stream.of(values())
+                .filter(crash -> promises.survives().contains(Promises.Hazard.CRASH)
+                        && switch (crash) {
+                            case KILL -> has.test(FaultKind.KILL);
+                            case POWER, TEAR -> hasPower;
+                            case ERROR ->
+                                has.test(FaultKind.DISK_ERROR)
+                                        && (hasPower || has.test(FaultKind.KILL))
+                                        && CrashPlan.mayLoseAnyNode(context, promises);
+                        })
+                .toList();
+    }
+
     FaultKind kind() {
         return kind;
     }
 
-    Fault of(Target target, long seed, boolean isStrict) {
+    public Fault of(Target target, long seed, boolean isStrict) {
         return switch (this) {
             case KILL -> new ProcessFault(ProcessFault.Verb.KILL, target);
             case POWER -> new PowerFault(PowerFault.Verb.UNSYNC_DROP, target, "**", null, isStrict);

@@ -17,8 +17,6 @@ import dev.minos.scenario.internal.generate.When;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Builds one episode of crash points. Times are in milliseconds. */
 final class CrashPlan {
@@ -52,24 +50,6 @@ final class CrashPlan {
         double chance = Chance.DEPEND_ON_DAMAGED + context.profile().ease();
         this.dependsOnDamagedNode =
                 context.size() == 3 && mayIsolate() && context.choices().chance(chance);
-    }
-
-    /** Returns those that the search and the store's promises allow. */
-    static List<Crash> crashes(DrawContext context, Promises promises) {
-        Predicate<FaultKind> has = kind -> !context.faults(kind).isEmpty();
-        boolean hasPower =
-                has.test(FaultKind.UNSYNC_DROP) && promises.survives().contains(Promises.Hazard.POWER_FAILURE);
-        return Stream.of(Crash.values())
-                .filter(crash -> promises.survives().contains(Promises.Hazard.CRASH)
-                        && switch (crash) {
-                            case KILL -> has.test(FaultKind.KILL);
-                            case POWER, TEAR -> hasPower;
-                            case ERROR ->
-                                has.test(FaultKind.DISK_ERROR)
-                                        && (hasPower || has.test(FaultKind.KILL))
-                                        && mayLoseAnyNode(context, promises);
-                        })
-                .toList();
     }
 
     /** Shows the steps of the load and of recovery. */

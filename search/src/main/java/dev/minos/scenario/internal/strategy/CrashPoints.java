@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Strikes the steps by which a store changes its files in situations that the {@link Sweep} does not have: in clusters,
+ * Strikes the steps by which a store changes its files in situations that the sweep does not have: in clusters,
  * under every workload, and several in a row (after PACE, OSDI 2016). The steps take turns, the rare ones first.
  */
 public final class CrashPoints implements Strategy {
@@ -109,7 +109,7 @@ public final class CrashPoints implements Strategy {
     public double share(DrawContext context) {
         boolean canRun = context.has(Need.DISK)
                 && context.repertoire().events().contains(Trigger.Event.FILE)
-                && !CrashPlan.crashes(context, rules.promises()).isEmpty();
+                && !Crash.allowed(context, rules.promises()).isEmpty();
         double ofClusters = context.elects() ? Share.CRASH_POINTS_BESIDE_CHAINS : Share.CRASH_POINTS;
         double usual = context.repertoire().isReplicated() ? ofClusters : Share.CRASH_POINTS_OF_ONE_NODE;
         boolean isNew = !hasVisitedCluster && !context.isSingleNode();
@@ -120,6 +120,12 @@ public final class CrashPoints implements Strategy {
     @Override
     public boolean suitsOneNode() {
         return true;
+    }
+
+    /** The first episode has shown the node's steps, and no replica repairs what a crash there damages. */
+    @Override
+    public boolean isUrgent(DrawContext context, int episodesOfCluster) {
+        return context.isSingleNode() && episodesOfCluster == 1;
     }
 
     boolean hasMore(DrawContext context) {
@@ -197,7 +203,7 @@ public final class CrashPoints implements Strategy {
     }
 
     private List<Crash> crashes(DrawContext context) {
-        List<Crash> all = CrashPlan.crashes(context, rules.promises());
+        List<Crash> all = Crash.allowed(context, rules.promises());
         return withoutPower > 0 && all.contains(Crash.KILL) ? List.of(Crash.KILL) : all;
     }
 

@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Lets each lasting form of I/O error, in all files, meet each activity of a store. The {@link Sweep} fails single calls.
+ * Lets each lasting form of I/O error, in all files, meet each activity of a store. The sweep fails single calls.
  * The store then writes on, and crashes, so that its memory cannot hide the harm. Times are in milliseconds.
  */
 public final class DiskErrors implements Strategy {

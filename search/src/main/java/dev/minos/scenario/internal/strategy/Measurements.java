@@ -11,16 +11,14 @@ import dev.minos.scenario.Condition;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.generate.Observation.Failover;
+import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.result.RunVerdict;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +30,15 @@ public final class Measurements {
     private Measurements() {}
 
     /** Measures a cluster that has just started, before it gets requests. */
-    public static Map<Measure, Long> start(Cluster cluster, Duration took) {
+    public static StoreProfile.Start start(Cluster cluster, Duration took) {
         try {
             long ticks = cluster.nodes().stream()
                     .mapToLong(node -> Math.max(0, cluster.process(node).cpuTicks()))
                     .sum();
-            return Map.of(Measure.START, took.toMillis(), Measure.START_CPU, 10 * ticks);
+            return new StoreProfile.Start(took.toMillis(), 10 * ticks);
         } catch (RuntimeException withoutProcesses) {
             // A user's cluster may refuse in any way, and the figure only tunes the search.
-            return Map.of(Measure.START, took.toMillis());
+            return new StoreProfile.Start(took.toMillis(), 0);
         }
     }
 
@@ -82,29 +80,29 @@ public final class Measurements {
         return hasServed ? null : "No write succeeded during the faults that followed the first change of the leader.";
     }
 
-    /** Every episode shows the time of a restart, and whether its traffic suited the store. */
-    public static Map<Measure, Long> of(RunResult result, RunEvents events, boolean isChain) {
-        Map<Measure, Long> seen = new EnumMap<>(Measure.class);
-        // A restart lasts until the node serves, so only the shortest did not wait for an election too.
-        events.events().stream()
+    /** A restart lasts until the node serves, so only the shortest did not wait for an election too. Returns 0 if there was none. */
+    public static long restart(RunEvents events) {
+        return events.events().stream()
                 .filter(event -> event.kind().equals(Trigger.Event.RESTART.text()))
                 .mapToLong(event -> (event.toNanos() - event.fromNanos()) / 1_000_000)
                 .filter(millis -> millis > 0)
                 .min()
-                .ifPresent(millis -> seen.put(Measure.RESTART, millis));
-        seen.put(Measure.OVERLOADED, RunVerdict.of(result).isUnknownFromOverload() ? 1L : 0L);
-        List<Clause> untested = result.observations().untestedReasons();
-        List<Clause.Kind> gaps = untested.stream().map(Clause::kind).toList();
-        if (!isChain && gaps.contains(Clause.Kind.TOO_FEW_WRITES)) {
+                .orElse(0);
+    }
+
+    /** Returns whether the traffic of an episode other than a chain suited the store. */
+    public static Pace traffic(RunResult result) {
+        List<Clause.Kind> gaps = result.observations().untestedReasons().stream()
+                .map(Clause::kind)
+                .toList();
+        if (gaps.contains(Clause.Kind.TOO_FEW_WRITES)) {
             // The warm-up waits for writes, so the clients' timeout was too short, and not the episode.
-            seen.put(Measure.TOO_FEW_WRITES, 1L);
-        } else if (!isChain) {
-            boolean wasShort = result.cause() == Cause.INCONCLUSIVE
-                    && !gaps.contains(Clause.Kind.FAULT_NOT_VERIFIED)
-                    && !gaps.contains(Clause.Kind.IDLE_DURING_FAULTS);
-            seen.putAll(Map.of(Measure.TOO_FEW_WRITES, 0L, Measure.TOO_LITTLE_TRAFFIC, wasShort ? 1L : 0L));
+            return Pace.TOO_FEW_WRITES;
         }
-        return seen;
+        boolean wasShort = result.cause() == Cause.INCONCLUSIVE
+                && !gaps.contains(Clause.Kind.FAULT_NOT_VERIFIED)
+                && !gaps.contains(Clause.Kind.IDLE_DURING_FAULTS);
+        return wasShort ? Pace.TOO_LITTLE_TRAFFIC : Pace.TRAFFIC_SUITED;
     }
 
     /** An election takes the lower quartile of the times from a fault to a change; longer ones include split votes. */
@@ -121,12 +119,11 @@ public final class Measurements {
     }
 
     /** The first fault may show a failover. The changes are null if the store does not report its leader. */
-    public static Map<Measure, Long> failover(
-            RunResult run, @Nullable List<Long> changes, StoreProfile known, long longest) {
+    public static Failover failover(RunResult run, @Nullable List<Long> changes, StoreProfile known, long longest) {
         // A patient client would measure its own timeout, and a second fault the two together.
         List<Window> windows = run.windows();
         if (windows.isEmpty() || run.scenario().workload().timeout().toMillis() > known.failover()) {
-            return Map.of();
+            return Failover.UNSEEN;
         }
         Window first = windows.get(0);
         long end = Math.min(
@@ -139,7 +136,7 @@ public final class Measurements {
         boolean hasQuorum = first.left() != Window.Left.NO_MAJORITY
                 || (hasFailedOver(run) && run.scenario().nodes() == 2);
         if (!removesNode || !hasQuorum || first.fault().contains(Services.PREFIX)) {
-            return Map.of();
+            return Failover.UNSEEN;
         }
         long elected = changes == null
                 ? -1
@@ -153,18 +150,18 @@ public final class Measurements {
     }
 
     /** @param elected the time until another node led; 0 if none did, and -1 if the store does not report that */
-    static Map<Measure, Long> failover(long stall, long length, long elected, StoreProfile known, long longest) {
+    static Failover failover(long stall, long length, long elected, StoreProfile known, long longest) {
         if (elected > stall + STATUS_LAG) {
             // The old leader went on acknowledging writes, so no stall has shown the failover.
-            return Map.of(Measure.FAILOVER, Math.min(longest, elected), Measure.LEAST_FAILOVER, elected / 4);
+            return new Failover(Math.min(longest, elected), elected / 4, false);
         } else if (stall < length) {
             boolean hasMattered = stall >= Millis.LEAST_FAILOVER && elected != 0;
-            return hasMattered ? Map.of(Measure.FAILOVER, Math.min(longest, stall)) : Map.of();
+            return hasMattered ? Failover.of(Math.min(longest, stall)) : Failover.UNSEEN;
         } else if (length >= longest * 9 / 10) {
-            return Map.of(Measure.NO_FAILOVER, 1L);
+            return Failover.ABSENT;
         }
         // The estimate must grow if the store takes longer, or no episode would ever outlast a failover.
         boolean takesLonger = known.failsOver() && length > 2 * known.failover();
-        return takesLonger ? Map.of(Measure.FAILOVER, Math.min(longest, length * 3 / 2)) : Map.of();
+        return takesLonger ? Failover.of(Math.min(longest, length * 3 / 2)) : Failover.UNSEEN;
     }
 }

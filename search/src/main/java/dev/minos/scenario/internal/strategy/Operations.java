@@ -96,6 +96,11 @@ public final class Operations implements Strategy {
     }
 
     @Override
+    public boolean opens(DrawContext context) {
+        return context.faults().isEmpty();
+    }
+
+    @Override
     public Draft draw(DrawContext context) {
         Meeting first = untried(context).findFirst().orElse(null);
         if (first != null) {

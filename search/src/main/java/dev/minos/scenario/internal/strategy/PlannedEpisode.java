@@ -4,32 +4,27 @@ import dev.minos.fault.Fault;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An episode that is ready to run.
  *
- * @param author null if it repeats an earlier scenario
  * @param parts the scenarios of the drawn parts, fitted to the store
  * @param expected faults for which its cluster is to be equipped
  * @param budget the time after its first step at which its faults are healed
  */
 public record PlannedEpisode(
-        @Nullable Strategy author,
-        Generator.Episode drawn,
-        List<Scenario> parts,
-        List<Fault> expected,
-        Duration budget) {
+        Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected, Duration budget) {
     public static PlannedEpisode repeating(long number, Scenario scenario) {
         Strategy.Draft draft =
                 new Strategy.Draft(TrafficProfile.USUAL, scenario.plan().steps());
         Generator.Part part = new Generator.Part(scenario.workload().kind().word(), scenario, 0);
         Generator.Episode again = new Generator.Episode(number, draft, List.of(part), List.of());
-        return new PlannedEpisode(null, again, List.of(scenario), List.of(), Timing.ENDLESS);
+        return new PlannedEpisode(new Repeat(), again, List.of(scenario), List.of(), Timing.ENDLESS);
     }
 
     public long number() {
@@ -37,19 +32,26 @@ public record PlannedEpisode(
     }
 
     public String strategy() {
-        return author == null ? "repeat" : author.name();
+        return author.name();
     }
 
     public Scenario fitted() {
         return parts.get(0);
     }
 
-    /** A probe has the same fault in every search, so probes alone do not let a search pass. */
+    public Handling handling() {
+        return drawn.draft().handling();
+    }
+
+    public boolean isRepeat() {
+        return author.equals(new Repeat());
+    }
+
     public boolean isProbe() {
-        return author != null && author.isProbe();
+        return handling().measures() == Handling.Measures.FAILOVER;
     }
 
     public boolean aimsAtElections() {
-        return author instanceof Chains;
+        return handling().measures() == Handling.Measures.ELECTIONS;
     }
 }

@@ -90,6 +90,11 @@ public final class SingleFaults implements Strategy {
     }
 
     @Override
+    public boolean opens(DrawContext context) {
+        return !context.faults().isEmpty();
+    }
+
+    @Override
     public ClusterRequirements requirements(DrawContext usual) {
         List<FaultTemplate> all = usual.repertoire().faults();
         return Stream.concat(

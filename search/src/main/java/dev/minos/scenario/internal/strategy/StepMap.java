@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The steps that one kind of cluster takes, and how often. */
-final class StepMap {
+public final class StepMap {
 
     private final Map<FileStep, Known> steps = new LinkedHashMap<>();
     private long millis;
@@ -98,7 +98,7 @@ final class StepMap {
     }
 
     /** The step without its context. */
-    static String action(FileStep step) {
+    public static String action(FileStep step) {
         return step.operation() + " " + step.path();
     }
 

@@ -1,14 +1,15 @@
 package dev.minos.scenario.internal.strategy;
 
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /** Finds the shortest election timeout with which the store keeps its leader during a burst. Times are in milliseconds. */
 public final class TimeoutTrial implements Strategy.First {
@@ -17,6 +18,11 @@ public final class TimeoutTrial implements Strategy.First {
 
     /** A store whose start costs more also pauses for longer, so its first trial is longer by a step for each. */
     private static final long START_COST_OF_A_STEP = 1_100;
+
+    /** A store may be unable to keep a leader with too short an election timeout. */
+    public static final Handling HANDLING = Handling.USUAL
+            .measuring(Handling.Measures.TIMEOUT)
+            .excusing(Set.of(FailureKind.Category.NO_RECOVERY, FailureKind.Category.STALL));
 
     private final long declared;
     private final long tick;
@@ -62,20 +68,20 @@ public final class TimeoutTrial implements Strategy.First {
     @Override
     public Draft draw(DrawContext context) {
         return new Draft(
-                TrafficProfile.BURST, List.of(), List.of(context.repertoire().mainWorkload()));
+                TrafficProfile.BURST, List.of(), List.of(context.repertoire().mainWorkload()), HANDLING);
     }
 
-    /** Returns the times to expect after a trial. They are unchanged if another job has already decided on it. */
-    public Map<Measure, Long> tried(long used, boolean isBorne) {
+    /** Returns the profile after a trial. It is unchanged if another job has already decided on that timeout. */
+    public StoreProfile tried(long used, boolean isBorne, StoreProfile profile) {
         if (used != timeout || isProven) {
-            return Map.of();
+            return profile;
         }
         isProven = isBorne;
         hasFailed |= !isBorne;
         timeout *= isBorne ? 1 : 2;
         long election = isBorne ? timeout * 3 / 2 + tick : Math.max(declared, ownElection);
         long failover = Math.max(Millis.LEAST_FAILOVER, election * 3 / 2);
-        return Map.of(Measure.TIMEOUT, isBorne ? timeout : 0, Measure.ELECTION, election, Measure.FAILOVER, failover);
+        return profile.withTimeout(isBorne ? timeout : 0, election, failover);
     }
 
     /** A longer election has waited for a slow link or a restart, and a shorter one was due to an earlier fault. */

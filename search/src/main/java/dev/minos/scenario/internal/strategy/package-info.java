@@ -1,7 +1,4 @@
-/**
- * The ways in which a search chooses faults, each a {@code Strategy}. {@link Sweep} tries every disk call in turn, and
- * the others draw at random.
- */
+/** The ways in which a search draws faults at random, each a {@code Strategy}. */
 @NullMarked
 package dev.minos.scenario.internal.strategy;
 

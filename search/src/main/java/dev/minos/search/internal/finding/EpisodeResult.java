@@ -13,7 +13,6 @@ import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
-import dev.minos.scenario.internal.strategy.TimeoutTrial;
 import dev.minos.scenario.internal.strategy.Upgrades;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +73,7 @@ public record EpisodeResult(
         }
         Set<FailureKind.Category> excused = result.observations().interrupted()
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
-                : episode.author() instanceof TimeoutTrial ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+                : episode.handling().excused();
         return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
                 .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
                 .toList();

@@ -7,7 +7,7 @@ import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.strategy.SweepRecord;
+import dev.minos.scenario.internal.sweep.SweepRecord;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -4,8 +4,8 @@ import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.strategy.SweepRecord;
-import dev.minos.scenario.internal.strategy.Tour;
+import dev.minos.scenario.internal.sweep.SweepRecord;
+import dev.minos.scenario.internal.sweep.Tour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -4,7 +4,7 @@ import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.strategy.SweepRecord;
+import dev.minos.scenario.internal.sweep.SweepRecord;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

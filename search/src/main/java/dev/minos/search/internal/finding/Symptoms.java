@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 
 /** Decides which symptoms of a workload count as failures of their own. */
 final class Symptoms {
-    /** A store may be unable to keep a leader with too short an election timeout. */
-    static final Set<Category> EXCUSED_IN_A_TRIAL = Set.of(Category.NO_RECOVERY, Category.STALL);
+
     /** A signal to the process group may have hit the nodes too, and it cuts the final checks short. */
     static final Set<Category> EXCUSED_BY_A_SIGNAL = Set.of(
             Category.CRASH_LINE,

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Need;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class CrashPointsTest {
+public final class CrashPointsTest {
     private static final Duration QUICK = Duration.ofMillis(300);
     private static final StoreProfile SPEED = StoreProfile.assumed(300, 300, 300);
     private static final ClusterSettings DISKS = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
@@ -51,7 +52,7 @@ final class CrashPointsTest {
 
     private final Generator generator = generator(Promises.DEFAULT);
 
-    static Generator generator(Promises promises) {
+    public static Generator generator(Promises promises) {
         return generator(promises, true);
     }
 
@@ -104,7 +105,13 @@ final class CrashPointsTest {
                     StandardOpenOption.APPEND);
         }
         Strategy.Outcome outcome = new Strategy.Outcome(
-                drawn.draft(), scenario, RunEvents.read(run), CrashRecord.read(run), QUICK, passes);
+                drawn.draft(),
+                scenario,
+                RunEvents.read(run),
+                CrashRecord.read(run),
+                QUICK,
+                passes,
+                passes ? Conclusion.EXPECTED : Conclusion.VIOLATED);
         points.learn(outcome);
         assertTrue(points.ended(outcome));
         return scenario;
@@ -181,7 +188,13 @@ final class CrashPointsTest {
         CrashPoints points = points(promises);
         Generator.Episode survey = generator.draw(0, DISKS, SPEED, points::draw);
         points.learn(new Strategy.Outcome(
-                survey.draft(), survey.scenario(), RunEvents.read(run), CrashRecord.read(run), QUICK, true));
+                survey.draft(),
+                survey.scenario(),
+                RunEvents.read(run),
+                CrashRecord.read(run),
+                QUICK,
+                true,
+                Conclusion.EXPECTED));
         List<Scenario> all = new ArrayList<>();
         while (all.size() < 20 && points.hasMore(generator.context(DISKS, SPEED))) {
             Scenario scenario =

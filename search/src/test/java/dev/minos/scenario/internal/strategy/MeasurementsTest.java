@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.minos.scenario.Recovery;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.generate.Observation;
+import dev.minos.scenario.internal.generate.Observation.Failover;
+import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.Journal;
 import java.io.IOException;
@@ -26,8 +28,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class MeasurementsTest {
     private static final StoreProfile NEW = StoreProfile.UNKNOWN;
-    private static final StoreProfile QUICK = NEW.after(Map.of(Measure.START, 1_000L));
-    private static final StoreProfile SLOW = NEW.after(Map.of(Measure.START, 5_000L));
+    private static final StoreProfile QUICK = NEW.after(new StoreProfile.Start(1_000, 0));
+    private static final StoreProfile SLOW = NEW.after(new StoreProfile.Start(5_000, 0));
+
+    private static final Observation USUAL = paced(Pace.TRAFFIC_SUITED);
+    private static final Observation OVERLOADED = new Observation(0, 0, 0, Failover.UNSEEN, Pace.TRAFFIC_SUITED, true);
+
+    private static Observation paced(Pace pace) {
+        return new Observation(0, 0, 0, Failover.UNSEEN, pace, false);
+    }
 
     private static Window fault(long from, long writes) {
         return new Window(
@@ -55,7 +64,7 @@ final class MeasurementsTest {
     @Test
     void anElectionThatEndsJustAfterALaterFaultIsNotTakenToBeQuickerThanTheTimeout() {
         TimeoutTrial trial = new TimeoutTrial(1_000, 0);
-        assertEquals(300, SLOW.after(trial.tried(trial.timeout(SLOW), true)).timeout());
+        assertEquals(300, trial.tried(trial.timeout(SLOW), true, SLOW).timeout());
         assertEquals(
                 300,
                 trial.plausible(
@@ -67,23 +76,23 @@ final class MeasurementsTest {
         TimeoutTrial trial = new TimeoutTrial(1_500, 250);
         assertEquals(500, trial.timeout(SLOW));
         assertEquals(250, trial.timeout(QUICK));
-        assertEquals(625, QUICK.after(trial.tried(250, true)).election());
+        assertEquals(625, trial.tried(250, true, QUICK).election());
         assertEquals(250, trial.timeout(QUICK));
     }
 
     @Test
     void chainsThatWereTooFastSlowTheNextOnesDownForAWhile() {
-        StoreProfile profile = NEW.after(Map.of(Measure.ELECTION, 450L));
+        StoreProfile profile = NEW.after(USUAL.withElection(450));
         for (long expected : new long[] {450, 1350, 2000, 2000}) {
-            profile = profile.after(Map.of(Measure.CHAIN_TOO_FAST, 1L));
+            profile = profile.after(paced(Pace.CHAIN_TOO_FAST));
             assertEquals(expected, profile.slack());
             assertEquals(450, profile.election());
         }
-        assertEquals(0, without(Measure.CHAIN_TOO_FAST, profile, 30).slack());
+        assertEquals(0, after(Pace.CHAIN_SUITED, profile, 30).slack());
     }
 
-    private static StoreProfile without(Measure condition, StoreProfile profile, int episodes) {
-        return episodes == 0 ? profile : without(condition, profile.after(Map.of(condition, 0L)), episodes - 1);
+    private static StoreProfile after(Pace pace, StoreProfile profile, int episodes) {
+        return episodes == 0 ? profile : after(pace, profile.after(paced(pace)), episodes - 1);
     }
 
     @Test
@@ -100,25 +109,26 @@ final class MeasurementsTest {
         TimeoutTrial trial = new TimeoutTrial(1_000, 0);
         for (long expected : new long[] {75, 150, 300, 600, 0}) {
             assertEquals(expected, trial.timeout(QUICK));
-            assertEquals(0, QUICK.after(trial.tried(expected, false)).timeout());
-            assertEquals(Map.of(), trial.tried(expected, true), "another job's trial comes too late");
+            assertEquals(0, trial.tried(expected, false, QUICK).timeout());
+            assertEquals(QUICK, trial.tried(expected, true, QUICK), "another job's trial comes too late");
         }
     }
 
     @Test
     void oneLongStallDoesNotLengthenTheEpisodesButTwoDo() {
-        StoreProfile profile = StoreProfile.assumed(3_000, 0, 0).after(Map.of(Measure.FAILOVER, 16_000L));
+        StoreProfile profile = StoreProfile.assumed(3_000, 0, 0).after(USUAL.withFailover(16_000));
         assertEquals(3_000, profile.failover());
-        assertEquals(9_000, profile.after(Map.of(Measure.FAILOVER, 9_000L)).failover());
+        assertEquals(9_000, profile.after(USUAL.withFailover(9_000)).failover());
     }
 
     @Test
     void aStallWithoutANewLeaderIsNoFailover() {
-        assertFalse(
-                NEW.after(Measurements.failover(464, 1_200, 0, NEW, 120_000)).knowsFailover());
+        assertFalse(NEW.after(USUAL.withFailover(Measurements.failover(464, 1_200, 0, NEW, 120_000)))
+                .knowsFailover());
         assertEquals(
                 464,
-                NEW.after(Measurements.failover(464, 1_200, 600, NEW, 120_000)).failover());
+                NEW.after(USUAL.withFailover(Measurements.failover(464, 1_200, 600, NEW, 120_000)))
+                        .failover());
     }
 
     @Test
@@ -126,7 +136,7 @@ final class MeasurementsTest {
         StoreProfile known = StoreProfile.assumed(464, 0, 0);
         assertEquals(
                 31_000,
-                known.after(Measurements.failover(12_000, 31_100, 31_000, known, 120_000))
+                known.after(USUAL.withFailover(Measurements.failover(12_000, 31_100, 31_000, known, 120_000)))
                         .failover());
     }
 
@@ -134,24 +144,24 @@ final class MeasurementsTest {
     void timeoutsGrowWhileNoWriteSucceedsAndShrinkAfterwards() {
         StoreProfile profile = NEW;
         for (int seconds : new int[] {1, 2, 4, 4}) {
-            profile = profile.after(Map.of(Measure.TOO_FEW_WRITES, 1L));
+            profile = profile.after(paced(Pace.TOO_FEW_WRITES));
             assertEquals(1_000L * seconds, profile.clientTimeout());
         }
         assertEquals(4_000, profile.failover());
-        assertEquals(0, without(Measure.TOO_FEW_WRITES, profile, 100).clientTimeout());
+        assertEquals(0, after(Pace.TRAFFIC_SUITED, profile, 100).clientTimeout());
     }
 
     @Test
     void theRateFallsAfterAnOverloadAndRecovers() {
-        StoreProfile usual = NEW.after(Map.of(Measure.START_CPU, 3_000L));
-        StoreProfile overloaded = usual.after(Map.of(Measure.OVERLOADED, 1L));
+        StoreProfile usual = NEW.after(new StoreProfile.Start(0, 3_000));
+        StoreProfile overloaded = usual.after(OVERLOADED);
         assertEquals(usual.rate() / 2, overloaded.rate());
-        assertEquals(usual.rate(), without(Measure.OVERLOADED, overloaded, 50).rate(), 1);
+        assertEquals(usual.rate(), after(Pace.TRAFFIC_SUITED, overloaded, 50).rate(), 1);
     }
 
     @Test
     void theJournalKeepsTheProfileAndOpensWithoutOne(@TempDir Path directory) throws IOException {
-        StoreProfile profile = SLOW.after(Map.of(Measure.FAILOVER, 700L, Measure.OVERLOADED, 1L));
+        StoreProfile profile = SLOW.after(OVERLOADED.withFailover(700));
         List<String> none = List.of();
         Journal journal = Journal.create(directory, "a");
         journal.append(Entry.of(new Entry.Episode(

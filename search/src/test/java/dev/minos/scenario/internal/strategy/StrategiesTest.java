@@ -9,6 +9,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -16,10 +17,12 @@ import dev.minos.scenario.internal.generate.ClosingCrash;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Observation;
+import dev.minos.scenario.internal.generate.Observation.Failover;
+import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.SearchParameters;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
@@ -56,6 +59,8 @@ final class StrategiesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final StoreProfile LIGHT = StoreProfile.assumed(400, 400, 1_000);
     private static final StoreProfile HEAVY = StoreProfile.assumed(1_000, 1_200, 1_000);
+    private static final StoreProfile COSTLY_CHECK =
+            LIGHT.after(new Observation(0, 8_000, 0, Failover.UNSEEN, Pace.CHAIN_SUITED, false));
     private static final ClusterSettings DISKS =
             new ClusterSettings(3, Map.of("snapshot-every", "20"), Set.of(Need.DISK));
     private static final RunEvents.Event TAKEN = new RunEvents.Event("snapshot", "n2", "taking a snapshot", 0, 1);
@@ -74,7 +79,8 @@ final class StrategiesTest {
                 new RunEvents(List.of(events), strikes, Set.of()),
                 new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                 SECOND,
-                true);
+                true,
+                Conclusion.EXPECTED);
     }
 
     /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
@@ -291,14 +297,16 @@ final class StrategiesTest {
 
     @Test
     void aCostlyFinalCheckIsSharedByMoreFaults() {
-        StoreProfile costly = LIGHT.after(Map.of(Measure.CHECK, 8_000L));
+
         ClusterSettings plain = ClusterSettings.plain(ALL);
         for (Strategy strategy : List.of(new Combinations(), new Chains())) {
             int few = 0;
             int many = 0;
             for (int draw = 0; draw < 30; draw++) {
                 few += strategy.draw(generator.context(plain, LIGHT)).steps().size();
-                many += strategy.draw(generator.context(plain, costly)).steps().size();
+                many += strategy.draw(generator.context(plain, COSTLY_CHECK))
+                        .steps()
+                        .size();
             }
             assertTrue(many > 2 * few, strategy + ": " + many + " and " + few);
         }
@@ -306,7 +314,7 @@ final class StrategiesTest {
 
     @Test
     void noRoundIsAddedAfterHarmThatOnlyTheFinalCheckShows() {
-        DrawContext context = generator.context(DISKS, LIGHT.after(Map.of(Measure.CHECK, 8_000L)));
+        DrawContext context = generator.context(DISKS, COSTLY_CHECK);
         for (String fault : List.of("isolate n1", "disk-full n1", "stop n1", "wipe n1", "flip-bit n1")) {
             assertEquals(
                     fault.startsWith("isolate"),

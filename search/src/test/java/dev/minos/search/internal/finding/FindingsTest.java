@@ -24,6 +24,7 @@ import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
+import dev.minos.scenario.internal.strategy.Repeat;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -464,7 +465,7 @@ final class FindingsTest {
         Generator.Episode drawn =
                 new Generator.Episode(1, new Strategy.Draft(TrafficProfile.USUAL, List.of()), parts, List.of());
         PlannedEpisode next = new PlannedEpisode(
-                null, drawn, all.stream().map(RunResult::scenario).toList(), List.of(), Duration.ZERO);
+                new Repeat(), drawn, all.stream().map(RunResult::scenario).toList(), List.of(), Duration.ZERO);
         return EpisodeResult.of(next, all, kind -> !kind.key().startsWith("known"));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.failure.FailureKind.Category;
+import dev.minos.scenario.internal.strategy.TimeoutTrial;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +24,13 @@ final class SymptomsTest {
             FailureKind kind = new FailureKind(category, "key", "", null);
             assertEquals(
                     category == Category.STALL || category == Category.NO_RECOVERY ? List.of() : List.of(kind),
-                    Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.SYSTEM_FAILURE, List.of(kind, STALL)));
+                    Symptoms.without(TimeoutTrial.HANDLING.excused(), Cause.SYSTEM_FAILURE, List.of(kind, STALL)));
         }
     }
 
     @Test
     void anExcusedSymptomDoesNotHideAnotherCause() {
-        assertEquals(List.of(STALL), Symptoms.without(Symptoms.EXCUSED_IN_A_TRIAL, Cause.ANOMALY, List.of(STALL)));
+        assertEquals(List.of(STALL), Symptoms.without(TimeoutTrial.HANDLING.excused(), Cause.ANOMALY, List.of(STALL)));
         assertEquals(
                 List.of(LOST),
                 Symptoms.without(Symptoms.EXCUSED_BY_A_SIGNAL, Cause.SYSTEM_FAILURE, List.of(LOST, EXIT)));

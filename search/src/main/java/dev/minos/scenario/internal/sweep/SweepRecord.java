@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.strategy;
+package dev.minos.scenario.internal.sweep;
 
 import dev.minos.report.internal.html.Formats;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.strategy;
+package dev.minos.scenario.internal.sweep;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
@@ -7,6 +7,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.internal.generate.When;
+import dev.minos.scenario.internal.strategy.Crash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

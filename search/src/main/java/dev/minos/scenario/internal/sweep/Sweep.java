@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.strategy;
+package dev.minos.scenario.internal.sweep;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
@@ -10,15 +10,18 @@ import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
-import dev.minos.scenario.internal.strategy.SweepRecord.Attempt;
-import dev.minos.scenario.internal.strategy.SweepRecord.Result;
-import dev.minos.scenario.internal.strategy.SweepRecord.Trial;
+import dev.minos.scenario.internal.strategy.Crash;
+import dev.minos.scenario.internal.strategy.CrashPoints;
+import dev.minos.scenario.internal.sweep.SweepRecord.Attempt;
+import dev.minos.scenario.internal.sweep.SweepRecord.Result;
+import dev.minos.scenario.internal.sweep.SweepRecord.Trial;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +53,11 @@ public final class Sweep implements Strategy {
     private static final List<SweepFault> AHEAD =
             List.of(SweepFault.ERROR_AND_RETRY, SweepFault.ERROR_AND_KILL, SweepFault.ERROR_AND_POWER);
 
+    /** The data of more trials would slow down each recovery and operation. */
+    private static final int TRIALS_OF_A_CLUSTER = 12;
+
+    private final Log log;
+    private boolean hasLoggedTour;
     private final CrashPoints.Rules rules;
     private final Part part;
     private final Repertoire repertoire;
@@ -85,16 +94,20 @@ public final class Sweep implements Strategy {
         }
     }
 
+    /** Takes what a later search needs to continue the sweep. The tour comes before its attempts. */
+    public record Log(Consumer<Tour> tours, Consumer<Attempt> attempts) {}
+
     /**
      * @param context that of the first of the clusters
      * @param clusters it uses the first on which the store serves
      */
-    public Sweep(CrashPoints.Rules rules, Part part, DrawContext context, List<ClusterSettings> clusters) {
+    public Sweep(CrashPoints.Rules rules, Part part, DrawContext context, List<ClusterSettings> clusters, Log log) {
+        this.log = log;
         this.rules = rules;
         this.part = part;
         this.repertoire = context.repertoire();
         this.clusters = new ArrayList<>(clusters);
-        this.crashes = CrashPlan.crashes(context, rules.promises());
+        this.crashes = Crash.allowed(context, rules.promises());
         this.faults = Stream.of(SweepFault.values())
                 .filter(fault -> crashes.contains(fault.atCall) && crashes.contains(fault.atEnd))
                 .filter(fault -> fault != SweepFault.STRICT_POWER || rules.isStrict())
@@ -133,10 +146,11 @@ public final class Sweep implements Strategy {
     }
 
     /** Empty until the tour has been recorded. */
-    public Optional<Tour> tour() {
+    Optional<Tour> tour() {
         return Optional.ofNullable(record).map(SweepRecord::tour);
     }
 
+    @Override
     public String progress() {
         if (record == null) {
             return "";
@@ -146,7 +160,8 @@ public final class Sweep implements Strategy {
                 + counts.trials();
     }
 
-    public boolean hasEnded() {
+    @Override
+    public boolean isExhausted() {
         return record != null && due(record).findAny().isEmpty();
     }
 
@@ -175,7 +190,7 @@ public final class Sweep implements Strategy {
         double ofClusters = isEarly ? Share.SWEEP_UNTRIED_BESIDE_CLUSTERS : Share.SWEEP_BESIDE_CLUSTERS;
         double ofOneNode = isEarly ? Share.SWEEP_UNTRIED : Share.SWEEP;
         double usual = repertoire.isReplicated() ? ofClusters : ofOneNode;
-        boolean canRun = new CrashPoints(rules).share(context) > 0 && !hasEnded();
+        boolean canRun = new CrashPoints(rules).share(context) > 0 && !isExhausted();
         return canRun ? usual * context.profile().crashYield() : 0;
     }
 
@@ -184,8 +199,12 @@ public final class Sweep implements Strategy {
         return new ClusterRequirements(usual.size(), Set.of(Need.DISK), Snapshots.ANY);
     }
 
-    /** Returns the cluster that the next draw needs. */
-    public ClusterSettings cluster() {
+    @Override
+    public Optional<OwnCluster> ownCluster() {
+        return Optional.of(new OwnCluster(cluster(), TRIALS_OF_A_CLUSTER));
+    }
+
+    ClusterSettings cluster() {
         Phase phase = nextTrial().map(trial -> trial.call().phase()).orElseGet(this::nextRecording);
         return phase.needsSnapshots() ? clusters.get(0).withFrequentSnapshots(repertoire) : clusters.get(0);
     }
@@ -251,7 +270,8 @@ public final class Sweep implements Strategy {
                         tour().orElseThrow().length(phase),
                         restart,
                         context.choices().between(1, 1_000_000));
-        Draft draft = new Draft(TrafficProfile.TOUR, steps, List.of(repertoire.mainWorkload()));
+        Draft draft = new Draft(
+                TrafficProfile.TOUR, steps, List.of(repertoire.mainWorkload()), Handling.USUAL.withRecurringCalls());
         if (trial == null) {
             recording.put(draft, phase);
         } else {
@@ -260,24 +280,42 @@ public final class Sweep implements Strategy {
         return draft;
     }
 
-    /** Takes no recording until {@link #recordAgain}, or another job could complete the tour with short values. */
+    /** Takes no recording until {@link #valuesChanged}, or another job could complete the tour with short values. */
+    @Override
     public void awaitValues() {
         awaitsValues = true;
     }
 
     /** Forgets the recordings so far, since the clients' values have changed. */
-    public void recordAgain() {
+    @Override
+    public void valuesChanged() {
         awaitsValues = false;
         recorded.clear();
         recording.clear();
     }
 
-    /**
-     * Takes the result of a draft, and returns its line for the journal if it was a trial.
-     *
-     * @param conclusion {@link Conclusion#VIOLATED} only if the episode counts for a finding
-     */
-    public Optional<Attempt> judged(Draft draft, CrashRecord run, Conclusion conclusion) {
+    @Override
+    public boolean ended(Outcome own) {
+        log(own.draft(), own.crashes(), own.conclusion());
+        return true;
+    }
+
+    @Override
+    public void dropped(Draft own) {
+        log(own, CrashRecord.NONE, Conclusion.FAILED);
+    }
+
+    private void log(Draft draft, CrashRecord run, Conclusion conclusion) {
+        Optional<Attempt> attempt = judged(draft, run, conclusion);
+        if (record != null && !hasLoggedTour) {
+            hasLoggedTour = true;
+            log.tours().accept(record.tour());
+        }
+        attempt.ifPresent(log.attempts());
+    }
+
+    /** Takes the result of a draft, and returns its line for the journal if it was a trial. */
+    Optional<Attempt> judged(Draft draft, CrashRecord run, Conclusion conclusion) {
         Phase phase = recording.remove(draft);
         Trial trial = running.remove(draft);
         if (record == null && phase != null && !awaitsValues) {

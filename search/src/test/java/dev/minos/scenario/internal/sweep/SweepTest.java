@@ -1,4 +1,4 @@
-package dev.minos.scenario.internal.strategy;
+package dev.minos.scenario.internal.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +18,8 @@ import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
+import dev.minos.scenario.internal.strategy.CrashPoints;
+import dev.minos.scenario.internal.strategy.CrashPointsTest;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,12 +50,17 @@ final class SweepTest {
     private Sweep sweep(Sweep.Part part) {
         CrashPoints.Rules rules =
                 new CrashPoints.Rules(Promises.DEFAULT, List.of(new AdminFault("flush", Target.Role.ONE)), false, true);
-        return new Sweep(rules, part, generator.context(ONE, StoreProfile.UNKNOWN), List.of(ONE, THREE));
+        return new Sweep(
+                rules,
+                part,
+                generator.context(ONE, StoreProfile.UNKNOWN),
+                List.of(ONE, THREE),
+                new Sweep.Log(tour -> {}, attempt -> {}));
     }
 
     /** Runs up to so many trials on a store with a log, whose flush syncs two tables. */
     private SweepRecord run(Sweep sweep, int trials) {
-        for (int last = attempts.size() + trials; !sweep.hasEnded() && attempts.size() < last; ) {
+        for (int last = attempts.size() + trials; !sweep.isExhausted() && attempts.size() < last; ) {
             Generator.Episode drawn = generator.draw(plans.size(), sweep.cluster(), StoreProfile.UNKNOWN, sweep::draw);
             assertEquals(drawn.scenario(), ScenarioFile.parse("episode.yaml", ScenarioYaml.text(drawn.scenario())));
             plans.add(String.join("; ", drawn.scenario().plan().lines()));
@@ -172,7 +179,7 @@ final class SweepTest {
             sweep.judged(draft, recordOf(draft.steps()), Conclusion.EXPECTED);
         }
         assertEquals(Optional.empty(), sweep.tour());
-        sweep.recordAgain();
+        sweep.valuesChanged();
         assertEquals(16, run(sweep, 99).counts().testedTrials());
     }
 
@@ -228,7 +235,7 @@ final class SweepTest {
         second.resume(List.of(run(sweep(Sweep.Part.WHOLE), 5)));
         struckStep = call -> "another";
         run(second, 99);
-        assertTrue(second.hasEnded());
+        assertTrue(second.isExhausted());
     }
 
     @Test
@@ -241,7 +248,7 @@ final class SweepTest {
     @Test
     void aStoreThatDoesNotServeAloneGetsAClusterAndWhatNeverRunsIsNamed() {
         Sweep sweep = sweep(Sweep.Part.WHOLE);
-        while (!sweep.hasEnded()) {
+        while (!sweep.isExhausted()) {
             sweep.judged(
                     sweep.draw(generator.context(sweep.cluster(), StoreProfile.UNKNOWN)),
                     CrashRecord.NONE,

@@ -1,6 +1,7 @@
-package dev.minos.scenario.internal.strategy;
+package dev.minos.scenario.internal.sweep;
 
 import dev.minos.fault.internal.support.FileStep;
+import dev.minos.scenario.internal.strategy.Crash;
 
 /** What a trial of the sweep does at its call. Journals store these names. */
 public enum SweepFault {

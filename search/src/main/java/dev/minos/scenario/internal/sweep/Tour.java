@@ -1,9 +1,10 @@
-package dev.minos.scenario.internal.strategy;
+package dev.minos.scenario.internal.sweep;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.NthFile;
+import dev.minos.scenario.internal.strategy.StepMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

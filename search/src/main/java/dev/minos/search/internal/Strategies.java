@@ -1,0 +1,97 @@
+package dev.minos.search.internal;
+
+import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Pairs;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.strategy.Bursts;
+import dev.minos.scenario.internal.strategy.Bystander;
+import dev.minos.scenario.internal.strategy.Chains;
+import dev.minos.scenario.internal.strategy.Combinations;
+import dev.minos.scenario.internal.strategy.Contention;
+import dev.minos.scenario.internal.strategy.CrashPoints;
+import dev.minos.scenario.internal.strategy.DiskErrors;
+import dev.minos.scenario.internal.strategy.Lag;
+import dev.minos.scenario.internal.strategy.Operations;
+import dev.minos.scenario.internal.strategy.Outages;
+import dev.minos.scenario.internal.strategy.Repeat;
+import dev.minos.scenario.internal.strategy.SingleFaults;
+import dev.minos.scenario.internal.strategy.Upgrades;
+import dev.minos.scenario.internal.sweep.Sweep;
+import dev.minos.search.internal.finding.Entry;
+import dev.minos.search.internal.finding.SearchRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The strategies of one search. This is the only class of the engine that names them. It belongs to one thread at a time. */
+final class Strategies {
+    private final List<Strategy> all = new ArrayList<>();
+    private final Strategy opening;
+    private final @Nullable Strategy sole;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** @param first those of the engine, which go before all others when they are due */
+    Strategies(List<Strategy> first, SearchedSystem system, Scope scope, SearchRecord earlier, Sweep.Part part) {
+        Sweep sweep = scope.sweep(
+                part, new Sweep.Log(tour -> entries.add(Entry.of(tour)), attempt -> entries.add(Entry.of(attempt))));
+        sweep.resume(earlier.sweeps());
+        CrashPoints crashPoints = new CrashPoints(scope.crashRules());
+        earlier.steps().forEach((step, faults) -> crashPoints.postpone(step, faults.keySet()));
+        sole = scope.crashRules().isAlone() ? sweep : null;
+        // The other workloads run beside these under the first faults.
+        List<String> racing = Choices.preferring(
+                List.copyOf(scope.repertoire().workloads().keySet()), name -> Pairs.Kind.of(name) != Pairs.Kind.OTHER);
+        opening = new Bursts(system.carriesMessages() || sole != null ? List.of() : racing);
+        all.addAll(first);
+        Stream.of(
+                        new Repeat(),
+                        opening,
+                        new Outages(),
+                        new SingleFaults(),
+                        new Operations(scope.crashRules().operations()),
+                        new Lag(),
+                        new Bystander(),
+                        new Chains(),
+                        sweep,
+                        crashPoints,
+                        new DiskErrors(scope.crashRules().operations()),
+                        new Combinations(),
+                        new Contention(),
+                        new Upgrades(scope.upgrades()))
+                .filter(scope::includes)
+                .forEach(all::add);
+    }
+
+    /** Returns them in the order that breaks ties. */
+    List<Strategy> all() {
+        return all;
+    }
+
+    /** Returns whether an episode without faults is still owed, and can run on this cluster. */
+    boolean isOpeningDue(DrawContext context) {
+        return opening.share(context) > 0;
+    }
+
+    /** Returns the strategy of a search that has no other. */
+    Optional<Strategy> sole() {
+        return Optional.ofNullable(sole);
+    }
+
+    String progress() {
+        return all.stream()
+                .map(Strategy::progress)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("  "));
+    }
+
+    /** Returns what they have had to add to the journal since the last call. */
+    List<Entry> takeEntries() {
+        List<Entry> taken = List.copyOf(entries);
+        entries.clear();
+        return taken;
+    }
+}
