@@ -8,6 +8,7 @@ import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.CoverageProperties.Ran;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +72,6 @@ final class SimulatedSearch {
         FinishedEpisode finished = FinishedEpisode.read(judged, 1_000);
         String gap = episodes.ended(use, finished);
         Entry.Time time = new Entry.Time(0, Map.of(), 0);
-        return episodes.recorded(judged.entry(
-                episodes.profile(), finished.events(), finished.crashes(), gap, List.of(), List.of(), time));
+        return episodes.recorded(judged.entry(episodes.profile(), finished, gap, List.of(), List.of(), time));
     }
 }

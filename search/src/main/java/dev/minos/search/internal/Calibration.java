@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.TimeoutTrial;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -38,7 +38,7 @@ record ClusterPicker(
             return old;
         }
         if (calibration.isProbeDue(shipped)
-                || (!stage.hasRandomFaults && calibration.timeout() == 0 && strategies.isOpeningDue(shipped))) {
+                || (!stage.hasRandomFaults && calibration.timeout() == 0 && strategies.owesBursts(shipped))) {
             return use.begin(shipped.cluster(), 0);
         }
         Optional<Strategy> due = stage.hasRandomFaults && !stage.awaitsRepeat ? dueOwner() : Optional.empty();
@@ -68,7 +68,7 @@ record ClusterPicker(
         // The first cluster also takes the first random faults, so that they wait for no second start.
         boolean canOpen = !stage.hasRandomFaults && !context.faults().isEmpty();
         boolean isNeeded =
-                use.episodes == 0 || canOpen || calibration.isProbeDue(context) || strategies.isOpeningDue(context);
+                use.episodes == 0 || canOpen || calibration.isProbeDue(context) || strategies.owesBursts(context);
         boolean lacksMeans = context.faults().isEmpty() && !repertoire.faults().isEmpty();
         boolean isUsedUp = lacksMeans
                 || use.isUsedUp(calibration.profile(), repertoire.sizes().size() > 1);

@@ -35,6 +35,7 @@ import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.sweep.Sweep;
 import dev.minos.search.internal.finding.Coverage;
 import dev.minos.search.internal.finding.Entry;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.SearchRecord;
 import dev.minos.system.Capability;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +159,8 @@ final class Episodes {
             return one -> one.goesFirst() || (one.suitsOneNode() && !profile().knowsFailover());
         }
         if (!hasRandomFaults && !calibration.isTrialDue(context) && !regressions.isDue(context)) {
-            return one -> one.opens(context);
+            Optional<Strategy> opener = strategies.opener(context);
+            return one -> opener.equals(Optional.of(one));
         }
         return one -> one.goesFirst() || (one.isUrgent(context, use.episodes) && !scheduler.isHeldBack(one));
     }
@@ -275,7 +278,8 @@ final class Episodes {
                 finished.crashes(),
                 Duration.ofMillis(ownMillis),
                 result.conclusion() == Conclusion.EXPECTED && gap == null,
-                finished.conclusion());
+                finished.conclusion(),
+                finished.situations());
         scheduler.ended(episode.author(), outcome, RunVerdict.of(result).isUnknownFromOverload());
         return gap;
     }

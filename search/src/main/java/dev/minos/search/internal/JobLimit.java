@@ -1,6 +1,7 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Saturation;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.reuse.MachineUse;
 
 /**
@@ -31,6 +32,8 @@ final class JobLimit {
     private double utilization;
     private double utilizationOfAJob;
     private long bytesOfAJob = 1;
+    private long cpuMillisOfAStart = 1;
+    private int affordable = Integer.MAX_VALUE;
 
     /** @param opensLightly whether the first episodes need less processor time than later ones */
     JobLimit(int least, int most, boolean opensLightly) {
@@ -38,6 +41,20 @@ final class JobLimit {
         this.least = least;
         this.most = most;
         this.allowed = least;
+    }
+
+    /**
+     * Limits the jobs to as many as can restart their clusters at once. The processors are idle while clusters wait for a
+     * timeout, so their utilization does not show what a restart will need.
+     *
+     * @param cpuMillis the processor time of a cluster's start; 0 if it is unknown
+     * @param failoverMillis a store that takes longer to miss a node also bears a longer delay
+     */
+    synchronized void learnRestart(int cores, long cpuMillis, long failoverMillis) {
+        cpuMillisOfAStart = Math.max(cpuMillisOfAStart, cpuMillis);
+        long available = cores * Math.max(Millis.SIMULTANEOUS_RESTARTS, failoverMillis);
+        affordable = (int) Math.max(least, Math.min(most, available / cpuMillisOfAStart));
+        allowed = Math.min(allowed, affordable);
     }
 
     /**
@@ -60,7 +77,7 @@ final class JobLimit {
         } else if (room > 0 && (allowed < machine.cores() || !opensLightly || steadySeconds >= 2 * MEAN_SECONDS)) {
             long inMemory = machine.freeBytes() / (MEMORY_MARGIN * bytesOfAJob);
             long fitting = Math.min((long) Math.ceil(room / utilizationOfAJob), inMemory);
-            int wanted = allowed + (int) Math.min(allowed, fitting);
+            int wanted = Math.min(affordable, allowed + (int) Math.min(allowed, fitting));
             allowed = Math.max(least, Math.min(wanted, Math.min(most, MOST_JOBS_OF_A_CORE * machine.cores())));
         }
         return allowed;

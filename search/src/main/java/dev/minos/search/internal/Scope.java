@@ -26,6 +26,7 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
+import dev.minos.scenario.internal.replication.Replication;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.CrashPoints;
@@ -68,6 +69,7 @@ public final class Scope {
             "lag",
             "operations",
             "outages",
+            "replication",
             "single-faults",
             "sweep");
 
@@ -425,6 +427,13 @@ public final class Scope {
                 .toList();
         List<String> workloads = List.copyOf(repertoire.workloads().keySet());
         return new Entry.Scope(
-                workloads, faults, events, lines, needsFailover(), wish.onlyCrashPoints(), hasCrashPoints());
+                workloads,
+                faults,
+                events,
+                lines,
+                needsFailover(),
+                wish.onlyCrashPoints(),
+                hasCrashPoints(),
+                needsFailover() ? Replication.reachable(repertoire) : List.of());
     }
 }

@@ -19,13 +19,13 @@ import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
-import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
 import dev.minos.search.internal.finding.Findings;
 import dev.minos.search.internal.finding.Findings.Found;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.KnownFindings;
 import dev.minos.search.internal.finding.Replays;
 import dev.minos.search.internal.finding.SearchDirectory;
@@ -223,7 +223,10 @@ public final class Search {
                     throw new InterruptedException();
                 }
                 jobs.removeIf(job -> !job.thread.isAlive());
-                int allowed = limit.learn(MachineUse.sample(), Math.max(1, jobs.size()), (int)
+                MachineUse machine = MachineUse.sample();
+                StoreProfile profile = episodes.profile();
+                limit.learnRestart(machine.cores(), profile.startCpu(), profile.failover());
+                int allowed = limit.learn(machine, Math.max(1, jobs.size()), (int)
                         jobs.stream().filter(job -> job.isUp).count());
                 admit(hasStarted ? allowed : 1);
             }
@@ -387,7 +390,7 @@ public final class Search {
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
         FinishedEpisode finished = FinishedEpisode.read(judged, checkMillis);
         RunEvents events = finished.events();
-        CrashRecord crashes = finished.crashes();
+
         String gap = episodes.ended(job.use, finished);
         if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
             gap = "None of its faults took effect.";
@@ -401,12 +404,12 @@ public final class Search {
 
         if (!judged.hasFailed()) {
             List<String> names = regressions.retriedBy(next, events.strikes().size());
-            record(judged.entry(episodes.profile(), events, crashes, gap, List.of(), names, time));
+            record(judged.entry(episodes.profile(), finished, gap, List.of(), names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return List.of();
         }
         List<Found> found = findings.add(judged, triage, elapsed(), replays.forKnown(left()));
-        record(judged.entry(episodes.profile(), events, crashes, gap, found, List.of(), time));
+        record(judged.entry(episodes.profile(), finished, gap, found, List.of(), time));
         episodes.failed(job.use, next, !found.get(0).isNew());
         for (Found one : found) {
             if (one.isNew()) {

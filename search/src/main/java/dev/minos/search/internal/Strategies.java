@@ -4,6 +4,7 @@ import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Pairs;
 import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.replication.Replication;
 import dev.minos.scenario.internal.strategy.Bursts;
 import dev.minos.scenario.internal.strategy.Bystander;
 import dev.minos.scenario.internal.strategy.Chains;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** The strategies of one search. This is the only class of the engine that names them. It belongs to one thread at a time. */
 final class Strategies {
     private final List<Strategy> all = new ArrayList<>();
-    private final Strategy opening;
+    private final Strategy bursts;
     private final @Nullable Strategy sole;
     private final List<Entry> entries = new ArrayList<>();
 
@@ -45,11 +46,12 @@ final class Strategies {
         // The other workloads run beside these under the first faults.
         List<String> racing = Choices.preferring(
                 List.copyOf(scope.repertoire().workloads().keySet()), name -> Pairs.Kind.of(name) != Pairs.Kind.OTHER);
-        opening = new Bursts(system.carriesMessages() || sole != null ? List.of() : racing);
+        bursts = new Bursts(system.carriesMessages() || sole != null ? List.of() : racing);
         all.addAll(first);
         Stream.of(
                         new Repeat(),
-                        opening,
+                        bursts,
+                        new Replication(),
                         new Outages(),
                         new SingleFaults(),
                         new Operations(scope.crashRules().operations()),
@@ -71,9 +73,16 @@ final class Strategies {
         return all;
     }
 
+    /** Returns the strategy of the first episode with random faults. */
+    Optional<Strategy> opener(DrawContext context) {
+        return all.stream()
+                .filter(one -> one.opens(context) && one.share(context) > 0)
+                .findFirst();
+    }
+
     /** Returns whether an episode without faults is still owed, and can run on this cluster. */
-    boolean isOpeningDue(DrawContext context) {
-        return opening.share(context) > 0;
+    boolean owesBursts(DrawContext context) {
+        return bursts.share(context) > 0;
     }
 
     /** Returns the strategy of a search that has no other. */

@@ -31,6 +31,7 @@ import dev.minos.scenario.internal.strategy.Bursts;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.SingleFaults;
 import dev.minos.search.internal.finding.Entry;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.SearchRecord;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
@@ -142,7 +143,7 @@ final class EpisodesTest {
         earlier.add(
                 Entry.of(new Entry.Episode(
                         1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true, none, none, none,
-                        null, null, null, "")),
+                        null, null, null, "", none)),
                 Path.of(""));
         Scope scope = scope(THREE, FaultFamily.DELAY, FaultFamily.FAILPOINT, FaultFamily.DAMAGE);
         Episodes episodes = new Episodes(THREE, scope, 1, earlier);
@@ -220,7 +221,7 @@ final class EpisodesTest {
         assertNull(episodes.ended(
                 use,
                 new FinishedEpisode(
-                        first, result, result.conclusion(), RunEvents.read(run), CrashRecord.read(run), 0)));
+                        first, result, result.conclusion(), RunEvents.read(run), CrashRecord.read(run), List.of(), 0)));
 
         Scenario second = episodes.next(2, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));

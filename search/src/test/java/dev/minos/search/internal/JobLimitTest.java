@@ -42,6 +42,21 @@ final class JobLimitTest {
         assertEquals(4, simulate(2, 24, 0.4, 20, 90));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 5500, 2400, 1", "2, 5500, 30000, 4", "2, 0, 1200, 4", "32, 5500, 2400, 17"})
+    void idleProcessorsAdmitOnlyAsManyJobsAsCanRestartAtOnce(int cores, long cpuMillis, long failover, int jobs) {
+        limit.learnRestart(cores, cpuMillis, failover);
+        assertEquals(jobs, simulate(cores, 256, 0.4, 1, 120));
+    }
+
+    @Test
+    void aCostlierStartEndsTheJobsThatWereAddedButNotThoseOfTheUser() {
+        limit = new JobLimit(2, 256, true);
+        assertEquals(4, simulate(2, 24, 0.4, 1, 60));
+        limit.learnRestart(2, 9_000, 1_200);
+        assertEquals(2, limit.allowed());
+    }
+
     @Test
     void aLightOpeningAdmitsNoMoreJobsThanCores() {
         assertEquals(2, simulate(2, 24, 0.3, 1, 25));

@@ -64,7 +64,8 @@ final class SchedulerTest {
                             new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                             Duration.ofMillis(author.millis()),
                             pass || author.equals(SHORT),
-                            Conclusion.EXPECTED),
+                            Conclusion.EXPECTED,
+                            List.of()),
                     isOverloaded);
             all += author.millis();
             own += author.equals(LONG) ? author.millis() : 0;

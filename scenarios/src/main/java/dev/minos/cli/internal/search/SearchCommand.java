@@ -342,6 +342,7 @@ public final class SearchCommand implements Callable<Integer> {
         document.put("passed", own.passed());
         document.put("situations", own.situations());
         document.put("strategies", own.strategies());
+        document.put("replication", own.replication().counts());
         document.put("neverMet", own.coverage().neverMet());
         document.put("findings", own.newFindings());
         document.put("known", own.known());

@@ -108,6 +108,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         }
         line("");
         line(own.sentence());
+        own.replication().lines().forEach(text -> line("  " + text));
         own.coverage().gaps().forEach(pairs -> line("  " + pairs));
         own.reasons().stream()
                 .limit(MAX_REASONS)

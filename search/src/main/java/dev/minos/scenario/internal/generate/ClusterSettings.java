@@ -124,8 +124,10 @@ public record ClusterSettings(int nodes, Map<String, String> options, Set<Need> 
         }
         Set<Need> used = EnumSet.noneOf(Need.class);
         repertoire.faults().forEach(fault -> used.addAll(fault.needs()));
-        if (choices.chance(
-                Math.pow((double) (profile.restart() + profile.failover()) / Millis.LEAST_CLUSTER_LIFE, 3))) {
+        boolean wantsNone = Set.of().equals(required.needs());
+        if (!wantsNone
+                && choices.chance(
+                        Math.pow((double) (profile.restart() + profile.failover()) / Millis.LEAST_CLUSTER_LIFE, 3))) {
             // The more a fault costs, the fewer clusters there are to take turns.
             return used;
         }

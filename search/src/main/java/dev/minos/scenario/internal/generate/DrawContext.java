@@ -106,6 +106,11 @@ public record DrawContext(
         return profile.restart() + (repertoire.reportsLeader() && repertoire.isReplicated() ? profile.election() : 0);
     }
 
+    /** A store that has a majority should serve within this time, also after a split vote and with clients that back off. */
+    public long patience() {
+        return 2_000 + 4 * failover() + profile.restart();
+    }
+
     /** A step begins after a pause, once the store has taken writes again for so long. */
     public When afterWrites(long pause, long millis) {
         return repertoire.events().contains(Trigger.Event.WRITE)

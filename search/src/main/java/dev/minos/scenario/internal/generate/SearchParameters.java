@@ -28,6 +28,12 @@ public interface SearchParameters {
         /** The share of a strategy that has little left to find. */
         double LEAST = 0.01;
 
+        /** Of the strategy that aims at the situations of replication, after its opening. */
+        double REPLICATION = 0.5;
+
+        /** Its share during the opening grows with the time of a start, up to this. */
+        double MOST_REPLICATION = 8;
+
         double BYSTANDER_UNTRIED = 0.05;
         double CHAINS = 1.3;
         double CHAINS_WITHOUT_LEADER = 0.25;
@@ -249,6 +255,12 @@ public interface SearchParameters {
 
         /** A store whose start takes this much processor time gets the least request rate. */
         long START_CPU_AT_LEAST_RATE = 1_500;
+
+        /** Each such time in the start of a cluster adds 1 to the opening share of replication. */
+        long START_PER_REPLICATION_SHARE = 800;
+
+        /** The restarts of all jobs at once may keep the processors busy for this long, or for a failover. */
+        long SIMULTANEOUS_RESTARTS = 3_000;
 
         long MOST_FAULT_TIME = 40_000;
         long LEAST_CLUSTER_LIFE = 10_000;

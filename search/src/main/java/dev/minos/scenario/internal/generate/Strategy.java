@@ -49,6 +49,7 @@ public interface Strategy {
      * @param draft as it was drawn; the store's promises may have ruled out some of its faults
      * @param hasPassed whether it has passed, and has tested enough for its kind
      * @param conclusion {@link Conclusion#VIOLATED} only if the episode counts for a finding
+     * @param situations the names of the situations of replication that it has reached
      */
     record Outcome(
             Draft draft,
@@ -57,7 +58,8 @@ public interface Strategy {
             CrashRecord crashes,
             Duration took,
             boolean hasPassed,
-            Conclusion conclusion) {}
+            Conclusion conclusion,
+            List<String> situations) {}
 
     /** @param episodes how many may run on it before it is replaced */
     record OwnCluster(ClusterSettings settings, int episodes) {}

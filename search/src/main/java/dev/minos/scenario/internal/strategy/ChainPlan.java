@@ -4,6 +4,7 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
+import dev.minos.fault.Target;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.Choices;
@@ -45,6 +46,7 @@ final class ChainPlan {
             Map.of(FaultFamily.PARTITION, 4.0, FaultFamily.KILL, 2.0, FaultFamily.PAUSE, 2.0, FaultFamily.POWER, 1.5);
 
     private static final long FAST_LINK_MILLIS = 8;
+    private static final int SERVED_WRITES = 3;
 
     /** A cut is verified for about this long, so it cannot be shorter. */
     private static final long LEAST_MILLIS = 60;
@@ -64,6 +66,10 @@ final class ChainPlan {
     private final int nodes;
     private final long election;
     private final long restart;
+
+    /** A store that has no reason not to serve gets this long to do so. */
+    private final long patience;
+
     private final List<Plan.Step> steps = new ArrayList<>();
 
     /** Every link has this delay, which leaves time to strike between a message and its effect. */
@@ -127,6 +133,7 @@ final class ChainPlan {
         nodes = cluster.nodes();
         election = (context.profile().election() + context.profile().slack()) * (cluster.isRelaxed() ? 2 : 1);
         restart = context.profile().restart();
+        patience = Math.max(8 * election + restart, context.patience()) + restart;
         // Over slow links a log always has a tail, and a node seldom has nothing but its snapshot.
         double fast = snapshotsOften ? 1 : cluster.isRelaxed() ? Decay.SLIGHT : Decay.STRONG;
         boolean isSlow = !(cluster.isRelaxed() && cluster.needs().contains(Need.CLOCK))
@@ -159,11 +166,28 @@ final class ChainPlan {
             if (!(nodes == 3 && seesElections && shortChain())) {
                 chain();
             }
+            prolongUntilServed();
         }
         if (delay > 0) {
             steps.add(0, When.then(0).inject(Fault.parse("slow all>all " + delay + "ms"), length));
         }
         return steps;
+    }
+
+    /**
+     * A store may need much longer to serve than to elect. What a chain has left behind is only tested once a leader has
+     * built on it, so its last fault stays until then, if it takes only a minority away.
+     */
+    private void prolongUntilServed() {
+        Plan.Step last = steps.get(steps.size() - 1);
+        boolean takesMinority = FaultKind.of(last.fault()) != FaultKind.CUT
+                && last.fault().targets().stream().noneMatch(Target.Role.class::isInstance);
+        if (last.start() == Plan.Start.INSTEAD && takesMinority) {
+            Plan.Until until = new Plan.Until(SERVED_WRITES, last.hold().plusMillis(patience));
+            steps.set(
+                    steps.size() - 1,
+                    new Plan.Step(last.at(), last.hold(), last.fault(), last.start(), last.trigger(), until));
+        }
     }
 
     /** Returns false if it is the turn of a random chain. */
@@ -194,7 +218,8 @@ final class ChainPlan {
         long rest = elections(0.2, 1);
         length += rest;
         wasDown = false;
-        Start start = opening(new Start(start(rest).on(Event.LEADER, 0, 8 * election + 2 * restart), 0, Roles.LEADER));
+        Event serving = seesElections ? Event.WRITE : Event.LEADER;
+        Start start = opening(new Start(start(rest).on(serving, 0, patience), 0, Roles.LEADER));
         String node = Alias.IT;
         for (long left = choices.between(3, 7); left > 0; left--) {
             // What a leader has committed without this node shows only after the next election.

@@ -10,7 +10,6 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.scenario.internal.sweep.Sweep;
 import dev.minos.scenario.internal.sweep.SweepRecord;
-import dev.minos.scenario.internal.sweep.SweepRecord.Attempt;
 import dev.minos.scenario.internal.sweep.Tour;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -82,6 +81,7 @@ public record Entry(
      * @param needsFailover whether it passes only if another node has taken over from a leader
      * @param needsCrashPoint whether it passes only if a fault has struck at a step
      * @param hasCrashPoints whether faults can strike at steps; false in the journals of earlier releases
+     * @param replication the situations of replication that it can aim at; empty in the journals of earlier releases
      */
     public record Scope(
             List<String> workloads,
@@ -90,7 +90,8 @@ public record Entry(
             List<String> omitted,
             boolean needsFailover,
             boolean needsCrashPoint,
-            boolean hasCrashPoints) {}
+            boolean hasCrashPoints,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> replication) {}
 
     /**
      * @param choices what the generator chose
@@ -111,6 +112,7 @@ public record Entry(
      * @param results null if it could not run, and in the journals of earlier releases
      * @param time null if it could not run, and in the journals of earlier releases
      * @param strategy the name of the strategy that drew it; empty in the journals of earlier releases
+     * @param replication the situations of replication that it reached; empty in the journals of earlier releases
      */
     public record Episode(
             long number,
@@ -135,7 +137,8 @@ public record Entry(
             @Nullable Time time,
             @Nullable StoreProfile profile,
             @Nullable Results results,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) String strategy) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String strategy,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> replication) {
         /** The workloads that have a verdict. */
         public List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());

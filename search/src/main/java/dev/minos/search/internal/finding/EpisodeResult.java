@@ -105,18 +105,19 @@ public record EpisodeResult(
      */
     public Entry.Episode entry(
             StoreProfile profile,
-            RunEvents events,
-            CrashRecord crashes,
+            FinishedEpisode finished,
             @Nullable String gap,
             List<Findings.Found> found,
             List<String> names,
             Entry.@Nullable Time time) {
+        RunEvents events = finished.events();
+        CrashRecord crashes = finished.crashes();
         Entry.Finding finding = found.isEmpty() ? null : found.get(0).finding();
         List<Entry.Covered> covered = found.stream()
                 .flatMap(one -> Stream.ofNullable(one.covered()))
                 .distinct()
                 .toList();
-        boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
+
         Stream<String> struck = events.strikes().stream()
                 .flatMap(strike -> strike.during().isEmpty()
                         ? Stream.of(strike.testedVerb())
@@ -128,7 +129,7 @@ public record EpisodeResult(
                 episode.fitted().nodes(),
                 episode.fitted().plan().lines(),
                 episode.drawn().choices(),
-                (isExcused || (hasPassed(result) && gap != null) ? Conclusion.UNKNOWN : result.conclusion()).text(),
+                (hasPassed(result) && gap != null ? Conclusion.UNKNOWN : finished.conclusion()).text(),
                 hasFailed() ? "" : hasPassed(result) ? Objects.requireNonNullElse(gap, "") : result.sentence(),
                 all.stream().mapToLong(RunResult::operations).sum(),
                 result.took().toMillis(),
@@ -158,7 +159,8 @@ public record EpisodeResult(
                                 .distinct()
                                 .toList(),
                         covered),
-                episode.strategy());
+                episode.strategy(),
+                finished.situations());
     }
 
     private Entry.Outcome outcome(RunResult one) {
@@ -209,7 +211,8 @@ public record EpisodeResult(
                 null,
                 profile,
                 null,
-                episode.strategy());
+                episode.strategy(),
+                none);
     }
 
     private String workload(RunResult one) {

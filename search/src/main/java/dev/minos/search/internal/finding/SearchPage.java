@@ -5,6 +5,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.replication.Situation;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.sweep.SweepRecord;
@@ -75,7 +76,7 @@ public record SearchPage(SearchRecord search, Path home) {
                         outcome == Conclusion.EXPECTED,
                         Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),
                 findings,
-                List.of(facts(), strategies()),
+                List.of(facts(), strategies(), replication()),
                 pairs(),
                 situations(),
                 steps(),
@@ -244,6 +245,18 @@ public record SearchPage(SearchRecord search, Path home) {
                 List.of("time", "episodes", "with a verdict", "faults", "changes of the leader", "first findings");
         String hint = "Faults and changes of the leader count only in episodes with a verdict.";
         return table("strategies", "Strategies", hint, "strategy", columns, rows);
+    }
+
+    private Markup replication() {
+        Map<String, Long> counts = search.replication().counts();
+        List<Markup> rows = counts.keySet().stream()
+                .map(name -> row(
+                        name + ": " + Situation.describe(name),
+                        List.of(name),
+                        counts.getOrDefault(name, 0L) == 0 ? Map.of() : counts))
+                .toList();
+        String hint = "The number of episodes with a verdict that reached the situation.";
+        return table("replication", "Situations of replication", hint, "situation", List.of("episodes"), rows);
     }
 
     private Markup situations() {

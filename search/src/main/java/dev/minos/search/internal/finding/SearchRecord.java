@@ -58,6 +58,7 @@ public final class SearchRecord {
 
     private final Coverage coverage = new Coverage(scopes);
     private final StrategyTotals strategies = new StrategyTotals();
+    private final ReplicationCoverage replication = new ReplicationCoverage(scopes);
     private final SearchVerdict verdict = new SearchVerdict(this);
 
     private Shards shards = new Shards(List.of(), false);
@@ -170,6 +171,7 @@ public final class SearchRecord {
         episodes++;
         coverage.add(episode);
         strategies.add(episode);
+        replication.add(episode);
         operations += episode.operations();
         millis += episode.millis();
         failover = episode.failover();
@@ -306,6 +308,7 @@ public final class SearchRecord {
         lines.addAll(sweepLines());
         unseen().forEach(one -> lines.add(one.text()));
         if (conclusion() != Conclusion.VIOLATED) {
+            lines.addAll(replication.lines());
             lines.addAll(coverage.gaps());
             lines.addAll(neverRan());
         }
@@ -323,6 +326,10 @@ public final class SearchRecord {
 
     public Map<String, StrategyTotals.Totals> strategies() {
         return strategies.byName();
+    }
+
+    public ReplicationCoverage replication() {
+        return replication;
     }
 
     public Coverage coverage() {

@@ -107,9 +107,10 @@ final class SearchVerdict {
                 && search.situations().keySet().stream().noneMatch(one -> one.startsWith(upgrade))) {
             return "no node ran the second build in an episode that passed";
         }
-        return !hasFailedOver && search.scopes.stream().anyMatch(Entry.Scope::needsFailover)
-                ? "no other node took over from a leader in an episode that passed; if none is meant to, add"
-                        + " 'promises: {serves: leader}' to the system file"
-                : null;
+        if (!hasFailedOver && search.scopes.stream().anyMatch(Entry.Scope::needsFailover)) {
+            return "no other node took over from a leader in an episode that passed; if none is meant to, add"
+                    + " 'promises: {serves: leader}' to the system file";
+        }
+        return search.replication().shortfall().orElse(null);
     }
 }

@@ -111,7 +111,8 @@ public final class CrashPointsTest {
                 CrashRecord.read(run),
                 QUICK,
                 passes,
-                passes ? Conclusion.EXPECTED : Conclusion.VIOLATED);
+                passes ? Conclusion.EXPECTED : Conclusion.VIOLATED,
+                List.of());
         points.learn(outcome);
         assertTrue(points.ended(outcome));
         return scenario;
@@ -194,7 +195,8 @@ public final class CrashPointsTest {
                 CrashRecord.read(run),
                 QUICK,
                 true,
-                Conclusion.EXPECTED));
+                Conclusion.EXPECTED,
+                List.of()));
         List<Scenario> all = new ArrayList<>();
         while (all.size() < 20 && points.hasMore(generator.context(DISKS, SPEED))) {
             Scenario scenario =

@@ -166,7 +166,7 @@ final class MeasurementsTest {
         Journal journal = Journal.create(directory, "a");
         journal.append(Entry.of(new Entry.Episode(
                 1, "", 3, none, none, "", "", 0, 0, 700, none, none, "", 0, true, true, none, none, none, null, profile,
-                null, "")));
+                null, "", none)));
         String line = Files.readString(journal.file());
         Files.writeString(journal.file(), line + line.replaceFirst(",\"profile\":\\{.*?}", ""));
 

@@ -80,7 +80,8 @@ final class StrategiesTest {
                 new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                 SECOND,
                 true,
-                Conclusion.EXPECTED);
+                Conclusion.EXPECTED,
+                List.of());
     }
 
     /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
@@ -293,6 +294,18 @@ final class StrategiesTest {
                 .forEach((when, expected) -> assertEquals(
                         expected,
                         context.overhang(List.of(stop, when.inject(pause, 300)), ClosingCrash.LATENT::contains)));
+    }
+
+    @Test
+    void everyEpisodeOfChainsWaitsForTheStoreToServeUnderAFault() {
+        for (int number = 0; number < 30; number++) {
+            ClusterSettings cluster = new ClusterSettings(number % 2 == 0 ? 3 : 5, Map.of(), Set.of());
+            Plan plan = generator
+                    .draw(number, cluster, HEAVY, new Chains()::draw)
+                    .scenario()
+                    .plan();
+            assertTrue(plan.steps().stream().anyMatch(step -> step.until() != null), plan.lines()::toString);
+        }
     }
 
     @Test

@@ -88,15 +88,9 @@ final class FindingsTest {
         assertEquals(fresh, judged(passed, known, fresh).result());
         assertEquals(fresh, judged(fresh, known, unknown).result());
         assertEquals(known, judged(unknown, passed, known).result());
-        Entry.Episode entry = judged(unknown, passed)
-                .entry(
-                        StoreProfile.UNKNOWN,
-                        new RunEvents(List.of(), List.of(), Set.of()),
-                        new CrashRecord(List.of(), List.of(), List.of(), List.of()),
-                        null,
-                        List.of(),
-                        List.of(),
-                        null);
+        EpisodeResult both = judged(unknown, passed);
+        Entry.Episode entry =
+                both.entry(StoreProfile.UNKNOWN, FinishedEpisode.read(both, 0), null, List.of(), List.of(), null);
         assertEquals(
                 List.of(new Entry.Outcome("u", "unknown", "A read was stale."), new Entry.Outcome("p", "expected", "")),
                 Objects.requireNonNull(entry.results()).workloads());
@@ -297,15 +291,15 @@ final class FindingsTest {
         RunEvents events = new RunEvents(List.of(), List.of(new RunEvents.Strike(1, "kill n1", Set.of())), Set.of());
         CrashRecord crashes = new CrashRecord(List.of(), List.of(), List.of(), List.of());
         EpisodeResult passed = judged(result(out, Conclusion.EXPECTED, Cause.NONE));
+        FinishedEpisode finished = new FinishedEpisode(
+                passed.episode(), passed.result(), Conclusion.EXPECTED, events, crashes, List.of(), 0);
         SearchRecord search = new SearchRecord();
         for (String name : List.of("a", "b", "c")) {
             search.add(
-                    Entry.of(passed.entry(StoreProfile.UNKNOWN, events, crashes, null, List.of(), List.of(name), null)),
-                    out);
+                    Entry.of(passed.entry(StoreProfile.UNKNOWN, finished, null, List.of(), List.of(name), null)), out);
         }
         assertEquals(Conclusion.UNKNOWN, search.conclusion());
-        search.add(
-                Entry.of(passed.entry(StoreProfile.UNKNOWN, events, crashes, null, List.of(), List.of(), null)), out);
+        search.add(Entry.of(passed.entry(StoreProfile.UNKNOWN, finished, null, List.of(), List.of(), null)), out);
         assertEquals(Conclusion.EXPECTED, search.conclusion());
     }
 
@@ -450,9 +444,8 @@ final class FindingsTest {
                 PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms, List.of());
         Triage triage = new Triage(directory.own().groups(), known.loggedIn(run.directory()), faults);
         List<Findings.Found> found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
-        RunEvents events = new RunEvents(List.of(), List.of(), Set.of());
-        CrashRecord crashes = new CrashRecord(List.of(), List.of(), List.of(), List.of());
-        directory.add(Entry.of(judged.entry(StoreProfile.UNKNOWN, events, crashes, null, found, List.of(), null)));
+        directory.add(Entry.of(
+                judged.entry(StoreProfile.UNKNOWN, FinishedEpisode.read(judged, 0), null, found, List.of(), null)));
         return found.get(0);
     }
 

@@ -128,7 +128,14 @@ final class SearchPageTest {
         try (SearchDirectory next = new SearchDirectory(
                 search, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
             next.add(Entry.of(new Entry.Scope(
-                    List.of("registers"), List.of("kill", "pause"), List.of(), List.of(), false, false, false)));
+                    List.of("registers"),
+                    List.of("kill", "pause"),
+                    List.of(),
+                    List.of(),
+                    false,
+                    false,
+                    false,
+                    List.of())));
             assertEquals(
                     Map.of("registers", List.of("pause")), next.own().coverage().neverMet());
         }

@@ -39,7 +39,8 @@ final class SearchRecordTest {
                     null,
                     null,
                     null,
-                    "");
+                    "",
+                    List.of());
             search.add(Entry.of(episode), Path.of(""));
         }
         return search;
@@ -74,7 +75,8 @@ final class SearchRecordTest {
                 null,
                 null,
                 null,
-                "");
+                "",
+                List.of());
         for (int i = 0; i < times; i++) {
             search.add(Entry.of(episode), Path.of(""));
         }
@@ -110,7 +112,8 @@ final class SearchRecordTest {
                             time,
                             null,
                             null,
-                            "")),
+                            "",
+                            List.of())),
                     Path.of(""));
         }
         assertEquals("5 faults took effect in episodes with a verdict, 2.5 a minute.", search.faultRate());
@@ -184,7 +187,8 @@ final class SearchRecordTest {
     void aSearchOfCrashPointsMustStrikeOne() {
         SearchRecord search = new SearchRecord();
         search.add(
-                Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), false, true, false)), Path.of(""));
+                Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), false, true, false, List.of())),
+                Path.of(""));
         add(search, 9, Conclusion.EXPECTED, "0s +1s kill n1");
         assertEquals(Conclusion.UNKNOWN, search.conclusion());
         assertTrue(search.sentence().contains("no fault struck at a step"), search.sentence());
@@ -194,7 +198,8 @@ final class SearchRecordTest {
     void aStoreWithALeaderPassesOnlyAfterAFailover() {
         SearchRecord search = new SearchRecord();
         search.add(
-                Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), true, false, false)), Path.of(""));
+                Entry.of(new Entry.Scope(List.of(), List.of(), List.of(), List.of(), true, false, false, List.of())),
+                Path.of(""));
         add(search, 9, Conclusion.EXPECTED, "0s +1s kill n1");
         add(search, 1, Conclusion.UNKNOWN, "0s +1s kill leader");
         assertEquals(Conclusion.UNKNOWN, search.conclusion());

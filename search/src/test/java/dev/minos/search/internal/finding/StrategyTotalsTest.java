@@ -40,7 +40,8 @@ final class StrategyTotalsTest {
                 new Entry.Time(5, Map.of(), 0),
                 null,
                 results,
-                strategy));
+                strategy,
+                none));
     }
 
     @Test

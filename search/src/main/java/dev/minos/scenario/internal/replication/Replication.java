@@ -1,0 +1,168 @@
+package dev.minos.scenario.internal.replication;
+
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Takes a replicated store through one {@link Situation} after another, those first that no episode has reached. */
+public final class Replication implements Strategy {
+    /** An episode has at least so many steps, and otherwise about as many as its time has failovers. */
+    private static final int LEAST_STEPS = 3;
+
+    private static final int USUAL_STEPS = 8;
+
+    /** The opening ends after so many scripts, which is about two for each situation. */
+    private static final int OPENING_SCRIPTS = 32;
+
+    /** A situation that no episode with a verdict has reached is drawn so many times as often. */
+    private static final double UNREACHED_WEIGHT = 2;
+
+    private final Set<String> reached = new HashSet<>();
+    private final Map<Setup, Integer> scriptsBySetup = new EnumMap<>(Setup.class);
+    private int scripts;
+
+    /** The clusters that it asks for, each with its part of the scripts. */
+    private enum Setup {
+        /** Only with five nodes has a leader in a minority a follower, and a majority more than two logs. */
+        FIVE(5, Snapshots.AS_SHIPPED, 3),
+        THREE_WITH_SNAPSHOTS(3, Snapshots.FREQUENT, 2),
+        FIVE_WITH_SNAPSHOTS(5, Snapshots.FREQUENT, 1),
+        THREE(3, Snapshots.AS_SHIPPED, 1);
+
+        final int nodes;
+        final Snapshots snapshots;
+        final double weight;
+
+        Setup(int nodes, Snapshots snapshots, double weight) {
+            this.nodes = nodes;
+            this.snapshots = snapshots;
+            this.weight = weight;
+        }
+
+        static Setup of(ClusterSettings cluster) {
+            if (cluster.nodes() >= 5) {
+                return cluster.snapshotsOften() ? FIVE_WITH_SNAPSHOTS : FIVE;
+            }
+            return cluster.snapshotsOften() ? THREE_WITH_SNAPSHOTS : THREE;
+        }
+    }
+
+    /** Returns the names of the situations at which a search with this repertoire can aim. */
+    public static List<String> reachable(Repertoire repertoire) {
+        ClusterSettings largest = new ClusterSettings(Collections.max(repertoire.sizes()), Map.of(), Set.of());
+        DrawContext context =
+                new Generator(repertoire, 0).context(largest.withFrequentSnapshots(repertoire), StoreProfile.UNKNOWN);
+        return possible(context).stream().map(Situation::text).toList();
+    }
+
+    private static List<Situation> possible(DrawContext context) {
+        return Stream.of(Situation.values())
+                .filter(situation -> suits(context)
+                        && switch (situation) {
+                            case LEADER_IN_MINORITY, MISSED_TERMS -> context.size() >= 5;
+                            case SNAPSHOT_RECEIVED -> context.cluster().snapshotsOften();
+                            default -> true;
+                        })
+                .filter(situation -> Scripts.kinds(situation, context).stream()
+                        .noneMatch(kind -> context.faults(kind).isEmpty()))
+                .toList();
+    }
+
+    private static boolean suits(DrawContext context) {
+        Repertoire repertoire = context.repertoire();
+        return context.elects()
+                && context.size() >= 3
+                && repertoire.events().containsAll(Set.of(Event.WRITE, Event.NEW_LEADER))
+                && !context.faults(FaultTemplate::removesOne).isEmpty();
+    }
+
+    @Override
+    public String name() {
+        return "replication";
+    }
+
+    /** The other strategies mostly restart nodes, so the opening has the more of the time, the more a start costs. */
+    @Override
+    public double share(DrawContext context) {
+        if (!suits(context) || !context.profile().failsOver()) {
+            return 0;
+        }
+        double opening = (double) context.profile().start() / Millis.START_PER_REPLICATION_SHARE;
+        return scripts < OPENING_SCRIPTS && context.affordsFailovers()
+                ? Math.max(Share.REPLICATION, Math.min(Share.MOST_REPLICATION, opening))
+                : Share.REPLICATION;
+    }
+
+    @Override
+    public boolean opens(DrawContext context) {
+        return true;
+    }
+
+    /** Disks and clocks that can fail would slow the nodes down, and after lost packets TCP backs off. */
+    @Override
+    public ClusterRequirements requirements(DrawContext usual) {
+        boolean setsSnapshots = usual.repertoire().options().contains("snapshot-every");
+        Setup next = Stream.of(Setup.values())
+                .filter(setup -> setsSnapshots || setup.snapshots == Snapshots.AS_SHIPPED)
+                .min(Comparator.comparingDouble(setup -> scriptsBySetup.getOrDefault(setup, 0) / setup.weight))
+                .orElseThrow();
+        return new ClusterRequirements(next.nodes, Set.of(), next.snapshots);
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        long millis = Math.max(
+                context.profile().faultTime(), Math.min(Millis.MOST_FAULT_TIME, USUAL_STEPS * context.failover()));
+        List<Situation> possible = possible(context);
+        List<Plan.Step> steps = new ArrayList<>();
+        while (steps.size() < Math.max(LEAST_STEPS, millis / context.failover())) {
+            Situation next = context.choices()
+                    .leastTried(
+                            "situation of " + context.size(), possible, Situation::text, one -> weight(one, context));
+            steps.addAll(Scripts.draw(next, context));
+            scriptsBySetup.merge(Setup.of(context.cluster()), 1, Integer::sum);
+            scripts++;
+        }
+        return new Draft(TrafficProfile.SPREAD, steps);
+    }
+
+    /** A script that restarts a node is drawn less often, by the failovers that would fit into the restart. */
+    private double weight(Situation situation, DrawContext context) {
+        boolean restarts = Scripts.kinds(situation, context).contains(FaultKind.KILL);
+        double cost = restarts ? 1 + (double) context.profile().restart() / context.failover() : 1;
+        return (reached.contains(situation.text()) ? 1 : UNREACHED_WEIGHT) / cost;
+    }
+
+    @Override
+    public void learn(Outcome any) {
+        if (any.hasPassed()) {
+            reached.addAll(any.situations());
+        }
+    }
+
+    @Override
+    public boolean ended(Outcome own) {
+        return !own.situations().isEmpty();
+    }
+}

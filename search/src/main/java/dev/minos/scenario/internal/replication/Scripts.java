@@ -1,0 +1,213 @@
+package dev.minos.scenario.internal.replication;
+
+import dev.minos.fault.Alias;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.internal.generate.Choices;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.When;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Draws the few faults that lead from a serving cluster to a {@link Situation}. They keep to the store's pace: a script
+ * begins at an acknowledged write, each step waits for the election or the writes that it needs, and the last fault lasts
+ * until the store has served under it. Times are in milliseconds. It is used once, by one thread.
+ *
+ * <p>{@code it} is the leader. After an election, {@code other-1} is its predecessor. A node keeps the last alias for as
+ * long as it is not elected, so scripts use that one for a node that stays away.
+ */
+final class Scripts {
+    /** The responses that were on their way when a fault struck have arrived after this time. */
+    private static final long DRAINED = 50;
+
+    private static final int FEW_WRITES = 8;
+    private static final int SOME_WRITES = 40;
+
+    /** More than a frequent snapshot interval, and few enough for the usual request rate. */
+    private static final int MANY_WRITES = 100;
+
+    private final DrawContext context;
+    private final Choices choices;
+    private final int last;
+
+    /** The number of nodes that may be away at once. */
+    private final int spare;
+
+    private final long patience;
+    private final List<Plan.Step> steps = new ArrayList<>();
+
+    private Scripts(DrawContext context, Choices choices) {
+        this.context = context;
+        this.choices = choices;
+        this.last = context.size() - 1;
+        this.spare = last / 2;
+        this.patience = context.patience();
+    }
+
+    static List<Plan.Step> draw(Situation situation, DrawContext context) {
+        return new Scripts(context, context.choices()).write(situation);
+    }
+
+    /** Returns the kinds of fault that a script needs. No choice is counted. */
+    static List<FaultKind> kinds(Situation situation, DrawContext context) {
+        return new Scripts(context, new Choices())
+                .write(situation).stream()
+                        .map(step -> FaultKind.of(step.fault()))
+                        .toList();
+    }
+
+    private List<Plan.Step> write(Situation situation) {
+        Plan.Step end = switch (situation) {
+            case LEADER_CUT_OFF -> untilServed(begin(), "isolate it");
+            case LEADER_PAUSED -> untilServed(begin(), "pause it");
+            case LEADER_CRASHED -> untilServed(begin(), "kill it");
+            case SUCCESSOR_LOST -> successorLost();
+            case LEADER_IN_MINORITY -> untilServed(begin(), "partition it," + anyFollower());
+            case LEADER_DEAF -> throughFailover("cut all>it");
+            case LEADER_MUTE -> untilServed(begin(), "cut it>all");
+            case PARTIAL_PARTITION -> throughFailover(partialPartition());
+            case NO_MAJORITY -> throughFailover(withoutMajority());
+            case STALE_VOTER -> staleVoter();
+            case RETURNED_NODE_NEEDED -> returnedNodeNeeded();
+            case MISSED_TERMS -> missedTerms();
+            case CAUGHT_UP_NODE_LEADS -> caughtUpNodeLeads();
+            case CATCH_UP_INTERRUPTED -> catchUpInterrupted();
+            case FOLLOWER_RESTARTED -> followerRestarted();
+            case SNAPSHOT_RECEIVED -> until(begin(), removal(anyFollower()), MANY_WRITES);
+        };
+        steps.add(end);
+        return steps;
+    }
+
+    private Plan.Step successorLost() {
+        hold(begin(), removal(Alias.IT));
+        if (choices.either("third leader", Decay.SLIGHT)) {
+            hold(atNewLeader(), removal(Alias.IT));
+        }
+        return untilServed(atNewLeader(), removal(Alias.IT));
+    }
+
+    private String partialPartition() {
+        // In the second, the leader keeps one follower, which all others reach too.
+        List<String> cuts =
+                List.of("cut it<>other-1", "cut it<>" + followers(2, last), "partition bridge", "partition ring");
+        return choices.leastTried("partial partition", spare > 1 ? cuts : cuts.subList(0, 2), 1);
+    }
+
+    private String withoutMajority() {
+        return spare > 1 && choices.either("three groups", 1)
+                ? "partition it," + followers(1, spare - 1) + " | " + followers(spare, 2 * spare - 1)
+                : "cut all>all";
+    }
+
+    /** Of the nodes that are left for the election, only one has all writes. */
+    private Plan.Step staleVoter() {
+        hold(begin(), removal(followers(last - spare + 1, last)));
+        return untilServed(afterWrites(), removal(leaderAnd(followers(1, spare - 1))));
+    }
+
+    /** The deposed leader returns with entries to overwrite, and the new one has no majority without it. */
+    private Plan.Step returnedNodeNeeded() {
+        hold(begin(), removal(leaderAnd(followers(last - spare + 2, last))));
+        When served = When.instead(0).on(Event.NEW_LEADER, elections(0.5, 1.5), patience);
+        return untilServed(served, removal(followers(2, spare + 1)));
+    }
+
+    private Plan.Step missedTerms() {
+        String apart = "partition it | " + Alias.other(last);
+        hold(begin(), apart);
+        return untilServed(atNewLeader(), apart);
+    }
+
+    /** Two minorities fall behind in turn. The first must then provide the leader, which brings the second up to date. */
+    private Plan.Step caughtUpNodeLeads() {
+        hold(begin(), removal(followers(1, spare)));
+        hold(afterWrites(), removal(followers(last - spare + 1, last)));
+        return untilServed(afterWrites(), removal(Alias.IT));
+    }
+
+    private Plan.Step catchUpInterrupted() {
+        String follower = anyFollower();
+        steps.add(until(begin(), removal(follower), choices.between(SOME_WRITES, MANY_WRITES)));
+        String struck = choices.either("leader of a catch-up", Decay.HALF) ? Alias.IT : follower;
+        return untilServed(When.then(elections(0.02, 0.5)), removal(struck));
+    }
+
+    /** The follower is needed for an election as soon as it runs again. */
+    private Plan.Step followerRestarted() {
+        steps.add(untilServed(begin(), "kill " + anyFollower()));
+        return untilServed(When.then(0), has(FaultKind.ISOLATE) ? "isolate it" : "kill it");
+    }
+
+    /** The nodes of the script before may still be catching up. */
+    private When begin() {
+        return When.then(elections(0.1, 1)).on(Event.WRITE, 0, patience);
+    }
+
+    /** Returns a moment from right at the election until the new leader has served for a while. */
+    private When atNewLeader() {
+        long delay = choices.either("at the election", Decay.SLIGHT) ? 0 : elections(0.05, 1);
+        return When.instead(0).on(Event.NEW_LEADER, delay, patience);
+    }
+
+    private When afterWrites() {
+        return When.instead(DRAINED)
+                .on(Event.WRITE, String.valueOf(choices.between(FEW_WRITES, SOME_WRITES)), 0, patience);
+    }
+
+    /** Adds a fault that the next step ends. */
+    private void hold(When when, String fault) {
+        steps.add(when.inject(Fault.parse(fault), patience + context.profile().election()));
+    }
+
+    private Plan.Step untilServed(When when, String fault) {
+        return until(when, fault, choices.between(FEW_WRITES, SOME_WRITES));
+    }
+
+    /** A leader with a lease may acknowledge writes while it is cut off, so they do not end the fault before an election is due. */
+    private Plan.Step until(When when, String fault, long writes) {
+        long least = Alias.in(fault).contains(Alias.IT) ? elections(0.9, 1.5) : DRAINED;
+        return when.inject(Fault.parse(fault), least, (int) writes, least + patience);
+    }
+
+    /** The store need not serve under this fault, so it lasts for a time in which a failover could end. */
+    private Plan.Step throughFailover(String fault) {
+        return begin().inject(Fault.parse(fault), choices.between(context.failover(), 2.0 * context.failover()));
+    }
+
+    /** Cuts and pauses need no restart, so nodes are killed only if the search has neither. */
+    private String removal(String nodes) {
+        String cut = nodes.contains(",") ? "partition " : "isolate ";
+        if (has(FaultKind.ISOLATE) && (!has(FaultKind.PAUSE) || choices.either("cut or pause", Decay.STRONG))) {
+            return cut + nodes;
+        }
+        return (has(FaultKind.PAUSE) ? "pause " : "kill ") + nodes;
+    }
+
+    private boolean has(FaultKind kind) {
+        return !context.faults(kind).isEmpty();
+    }
+
+    private String anyFollower() {
+        return Alias.other(choices.any(IntStream.rangeClosed(1, last).boxed().toList()));
+    }
+
+    private static String followers(int from, int to) {
+        return IntStream.rangeClosed(from, to).mapToObj(Alias::other).collect(Collectors.joining(","));
+    }
+
+    private static String leaderAnd(String followers) {
+        return followers.isEmpty() ? Alias.IT : Alias.IT + "," + followers;
+    }
+
+    private long elections(double least, double most) {
+        long election = context.profile().election() * (context.cluster().isRelaxed() ? 2 : 1);
+        return choices.between(least * election, most * election);
+    }
+}
