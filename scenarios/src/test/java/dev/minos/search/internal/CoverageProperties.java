@@ -191,13 +191,18 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
-    void aFaultThatWaitsForManyWritesGetsThemFromRegisters(@ForAll long seed) throws IOException {
+    void aFaultThatWaitsForManyWritesGetsThemFromRegistersOrFromACrowdWithWatches(@ForAll long seed) throws IOException {
         List<Generator.Episode> waiting = minutes(20, SimulatedStore.LIGHT_RAFT, seed).stream()
                 .map(ran -> ran.episode().drawn())
                 .filter(one -> one.draft().waitsForManyWrites())
                 .toList();
         assertFalse(waiting.isEmpty());
-        waiting.forEach(one -> assertEquals("registers", one.workload()));
+        assertEquals(
+                Set.of("registers", "watch"),
+                waiting.stream().map(Generator.Episode::workload).collect(Collectors.toSet()));
+        waiting.stream()
+                .filter(one -> one.workload().equals("watch"))
+                .forEach(one -> assertTrue(one.scenario().workload().clients() >= 24, one::toString));
     }
 
     @Property(tries = 2)

@@ -31,6 +31,9 @@ final class Calibration {
     private StoreProfile profile;
     private boolean hasProbed;
 
+    /** The stall in a probe whose final checks are still running; otherwise 0. */
+    private long provisional;
+
     /**
      * The least times that an episode allows the store, in milliseconds.
      *
@@ -54,7 +57,9 @@ final class Calibration {
     }
 
     StoreProfile profile() {
-        return profile;
+        return provisional == 0 || profile.knowsFailover()
+                ? profile
+                : profile.withTimeout(profile.timeout(), 0, provisional);
     }
 
     /** Returns the election timeout for the next cluster in milliseconds, or 0 for the store's own. */
@@ -72,7 +77,7 @@ final class Calibration {
 
     /** Returns whether the first measurement of the failover is running, or still has to run on the store as it is shipped. */
     boolean awaitsFailover(DrawContext shipped) {
-        return !hasProbed && probe.isPending(shipped);
+        return !hasProbed && provisional == 0 && probe.isPending(shipped);
     }
 
     /** Returns whether the failover time of the profile holds for this cluster. */
@@ -94,6 +99,11 @@ final class Calibration {
         if (!use.isOfOneNode() || system.sizes().size() == 1) {
             profile = profile.after(start);
         }
+    }
+
+    /** Takes the probe's stall as the failover time until the probe has a verdict. Only a reported leader was surely removed. */
+    void healed(long stall) {
+        provisional = scope.needsFailover() && probe.showsFailover(stall) ? stall : 0;
     }
 
     /** The election timeout of the cluster may be why an episode could not run. */
@@ -118,6 +128,7 @@ final class Calibration {
         if (isTrial && (!hasPassed || changes.size() != 1 || use.episodes > 0)) {
             profile = trial.tried(use.timeout, hasPassed && changes.isEmpty(), profile);
         }
+        provisional = episode.isProbe() ? 0 : provisional;
         hasProbed |= episode.isProbe() && hasPassed && (profile.knowsFailover() || !scope.needsFailover());
     }
 

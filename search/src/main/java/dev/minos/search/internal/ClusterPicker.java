@@ -29,23 +29,27 @@ record ClusterPicker(
         if (sole.isPresent()) {
             return stage.awaitsRepeat ? use.begin(shipped.cluster(), 0) : use.giveTo(sole.get());
         }
+        Optional<Strategy> light = strategies.light(shipped).filter(any -> use.isLight);
         Strategy owner = use.owner;
-        if (owner != null && keepsItsTurn(owner, use)) {
+        if (owner != null && light.isEmpty() && keepsItsTurn(owner, use)) {
             return use.giveTo(owner);
         }
         ClusterSettings old = use.settings;
         if (owner == null && old != null && isKept(old, use, stage)) {
             return old;
         }
+        long timeout = calibration.timeout();
         if (calibration.isProbeDue(shipped)
-                || (!stage.hasRandomFaults && calibration.timeout() == 0 && strategies.owesBursts(shipped))) {
+                || (!stage.hasRandomFaults && timeout == 0 && strategies.owesBursts(shipped))) {
             return use.begin(shipped.cluster(), 0);
+        }
+        if (light.isPresent()) {
+            return use.begin(picker.clusterFor(light.get(), number, timeout, calibration.profile()), timeout);
         }
         Optional<Strategy> due = stage.hasRandomFaults && !stage.awaitsRepeat ? dueOwner() : Optional.empty();
         if (due.isPresent()) {
             return use.giveTo(due.get());
         }
-        long timeout = calibration.timeout();
         return use.begin(picker.cluster(number, use, timeout, calibration.profile()), timeout);
     }
 

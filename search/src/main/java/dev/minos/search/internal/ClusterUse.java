@@ -22,6 +22,12 @@ final class ClusterUse {
     @Nullable
     Strategy owner;
 
+    /** The job should keep its nodes up, because the restarts of other jobs need the processors. */
+    boolean isLight;
+
+    /** So many jobs share the machine. */
+    int jobs = 1;
+
     int episodes;
     long millis;
 

@@ -119,8 +119,27 @@ final class Episodes {
         return strategies.sole().filter(Strategy::isExhausted).isPresent();
     }
 
+    /** Returns whether a job that must keep its nodes up would have work. */
+    synchronized boolean hasLightWork() {
+        return strategies.light(shipped()).isPresent();
+    }
+
+    /** Returns whether a further job would begin with costly restarts only because the failover time is not known yet. */
+    synchronized boolean awaitsFailover() {
+        return profile().isHeavy() && hasLightWork() && calibration.awaitsFailover(shipped());
+    }
+
+    /** The probe's fault has been healed, and the writes had stopped for this long. Its final checks may take much longer. */
+    synchronized void probed(Duration stall) {
+        calibration.healed(stall.toMillis());
+    }
+
+    private DrawContext shipped() {
+        return generator.context(ClusterSettings.first(scope.repertoire()), profile());
+    }
+
     private PlannedEpisode draw(long number, ClusterUse use) {
-        DrawContext shipped = generator.context(ClusterSettings.first(scope.repertoire()), profile());
+        DrawContext shipped = shipped();
         ClusterPicker.Stage stage = new ClusterPicker.Stage(hasRandomFaults, regressions.isDue(shipped));
         DrawContext context = generator.context(clusters.choose(number, use, shipped, stage), profile());
         Strategy author =
@@ -137,7 +156,7 @@ final class Episodes {
         for (int attempt = 1; ; attempt++) {
             Generator.Episode drawn = generator.draw(number, context.cluster(), profile(), author::draw);
             try {
-                return fit(author, drawn, context, isMeasured);
+                return fit(author, drawn, context, isMeasured, use.jobs);
             } catch (SearchedSystem.UnfitException e) {
                 author.dropped(drawn.draft());
                 if (use.owner != null) {
@@ -162,10 +181,13 @@ final class Episodes {
             Optional<Strategy> opener = strategies.opener(context);
             return one -> opener.equals(Optional.of(one));
         }
+        if (use.isLight && strategies.light(context).isPresent()) {
+            return one -> one.goesFirst() || one.keepsNodesUp();
+        }
         return one -> one.goesFirst() || (one.isUrgent(context, use.episodes) && !scheduler.isHeldBack(one));
     }
 
-    private PlannedEpisode fit(Strategy author, Generator.Episode drawn, DrawContext context, boolean isMeasured) {
+    private PlannedEpisode fit(Strategy author, Generator.Episode drawn, DrawContext context, boolean isMeasured, int jobs) {
         Handling handling = drawn.draft().handling();
         Calibration.Patience patience = calibration.patience(handling, isMeasured);
         List<Fault> expected = new ArrayList<>();
@@ -189,7 +211,8 @@ final class Episodes {
                             ? Data.withValueSize(padded, bytes, bytes)
                             : padded);
         }
-        int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : profile().rate();
+        int ofJob = profile().rate() / (profile().isHeavy() ? jobs : 1);
+        int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : ofJob;
         List<Plan.Step> steps = parts.get(0).plan().steps();
         // The cost leaves out how long the store's own operations take, which is not measured.
         long operations = steps.stream()

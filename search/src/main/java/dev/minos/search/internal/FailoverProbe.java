@@ -125,6 +125,11 @@ final class FailoverProbe implements Strategy.First {
         return draft;
     }
 
+    /** Returns whether writes that stopped for so long in a measurement have resumed before its fault was healed. */
+    boolean showsFailover(long stall) {
+        return measuring != null && stall >= Millis.LEAST_FAILOVER && stall < IMPATIENT_WAIT / 2;
+    }
+
     /** A lease takes seconds to end, so impatient clients would only overload the store with new connections. */
     long clientTimeout(boolean isProbe) {
         boolean mayHaveLease = longest == LONGEST_FAILOVER

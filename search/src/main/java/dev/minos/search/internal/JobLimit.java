@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
 
 /**
@@ -33,6 +34,7 @@ final class JobLimit {
     private double utilizationOfAJob;
     private long bytesOfAJob = 1;
     private long cpuMillisOfAStart = 1;
+    private int restarting = Integer.MAX_VALUE;
     private int affordable = Integer.MAX_VALUE;
 
     /** @param opensLightly whether the first episodes need less processor time than later ones */
@@ -44,17 +46,23 @@ final class JobLimit {
     }
 
     /**
-     * Limits the jobs to as many as can restart their clusters at once. The processors are idle while clusters wait for a
-     * timeout, so their utilization does not show what a restart will need.
+     * Learns how many jobs can restart their clusters at once. The processors are idle while clusters wait for a timeout,
+     * so their utilization does not show what a restart will need. Further jobs, up to one for each core, are admitted only
+     * if there is work for them that keeps the nodes up.
      *
-     * @param cpuMillis the processor time of a cluster's start; 0 if it is unknown
-     * @param failoverMillis a store that takes longer to miss a node also bears a longer delay
+     * @param profile a store that takes longer to miss a node also bears a longer delay
      */
-    synchronized void learnRestart(int cores, long cpuMillis, long failoverMillis) {
-        cpuMillisOfAStart = Math.max(cpuMillisOfAStart, cpuMillis);
-        long available = cores * Math.max(Millis.SIMULTANEOUS_RESTARTS, failoverMillis);
-        affordable = (int) Math.max(least, Math.min(most, available / cpuMillisOfAStart));
+    synchronized void learnRestart(int cores, StoreProfile profile, boolean hasLightWork) {
+        cpuMillisOfAStart = Math.max(cpuMillisOfAStart, profile.startCpu());
+        long available = cores * Math.max(Millis.SIMULTANEOUS_RESTARTS, profile.failover());
+        restarting = (int) Math.max(1, available / cpuMillisOfAStart);
+        affordable = Math.max(least, Math.max(restarting, hasLightWork ? cores : 1));
         allowed = Math.min(allowed, affordable);
+    }
+
+    /** Returns whether the job with this index, from 0, may run episodes that restart many nodes. */
+    synchronized boolean mayRestart(int job) {
+        return job < restarting;
     }
 
     /**

@@ -158,6 +158,7 @@ public final class Search {
         private long madeNanos;
         private final Thread thread;
         private volatile boolean isUp;
+        private volatile boolean isProbing;
         private int failuresInARow;
         private volatile @Nullable SystemUnderTest cluster;
 
@@ -198,8 +199,17 @@ public final class Search {
         private boolean mustHeal(PlannedEpisode episode, Duration time) {
             boolean mustEnd = !episode.isRepeat() && (left().isNegative() || index >= limit.allowed());
             SystemUnderTest running = cluster;
-            return time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0
+            boolean hasStalled = warm.running()
+                    .filter(state -> episode.hasStalled(state.writeGaps().current()))
+                    .isPresent();
+            return (hasStalled || time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0)
                     && (running == null || !Measurements.hasMetError(running.cluster()));
+        }
+
+        private void reportFailover() {
+            warm.running()
+                    .filter(state -> isProbing && state.clientsShallStop())
+                    .ifPresent(state -> episodes.probed(state.writeGaps().longest()));
         }
 
         private void run() {
@@ -223,12 +233,8 @@ public final class Search {
                     throw new InterruptedException();
                 }
                 jobs.removeIf(job -> !job.thread.isAlive());
-                MachineUse machine = MachineUse.sample();
-                StoreProfile profile = episodes.profile();
-                limit.learnRestart(machine.cores(), profile.startCpu(), profile.failover());
-                int allowed = limit.learn(machine, Math.max(1, jobs.size()), (int)
-                        jobs.stream().filter(job -> job.isUp).count());
-                admit(hasStarted ? allowed : 1);
+                jobs.forEach(Job::reportFailover);
+                admit(allowedJobs());
             }
         } catch (InterruptedException | RuntimeException e) {
             interrupt();
@@ -239,6 +245,16 @@ public final class Search {
             }
         }
         rethrow(failure.get());
+    }
+
+    private int allowedJobs() {
+        MachineUse machine = MachineUse.sample();
+        StoreProfile profile = episodes.profile();
+        limit.learnRestart(machine.cores(), profile, episodes.hasLightWork());
+        int started = (int) jobs.stream().filter(job -> job.isUp).count();
+        int allowed = limit.learn(machine, Math.max(1, jobs.size()), started);
+        boolean waits = episodes.awaitsFailover() && elapsed().toMillis() < profile.start() + Millis.WAIT_FOR_FAILOVER;
+        return hasStarted && !waits ? allowed : 1;
     }
 
     private static void rethrow(@Nullable Throwable cause) throws IOException {
@@ -286,6 +302,8 @@ public final class Search {
     }
 
     private void episode(Job job) throws IOException, InterruptedException {
+        job.use.isLight = !limit.mayRestart(job.index);
+        job.use.jobs = jobs.size();
         PlannedEpisode next = episodes.next(nextNumber(), job.use);
         if (job.use.owner != null && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
             // The data of other episodes would disturb its owner.
@@ -327,6 +345,7 @@ public final class Search {
         Trees.remove(run);
         List<RunResult> results;
         try {
+            job.isProbing = next.isProbe();
             job.warm.limit(time -> job.mustHeal(next, time));
             job.warm.prepareFor(next.expected());
             results = job.warm.run(

@@ -57,6 +57,12 @@ final class StrategyPicker {
         return generator.cluster(number, timeout, profile, requirements(first, nodes, profile));
     }
 
+    /** Draws a cluster for this strategy, whether or not it is its turn. */
+    ClusterSettings clusterFor(Strategy strategy, long number, long timeout, StoreProfile profile) {
+        int nodes = generator.repertoire().sizes().get(0);
+        return generator.cluster(number, timeout, profile, requirements(strategy, nodes, profile));
+    }
+
     /** Picks a strategy, a preferred one if any can run. A strategy with more to do on another cluster waits for that. */
     Strategy next(DrawContext context, long timeout, Predicate<Strategy> isPreferred) {
         int usual = generator.repertoire().sizes().get(0);
@@ -78,8 +84,11 @@ final class StrategyPicker {
     }
 
     private Optional<Strategy> first(Predicate<Strategy> canRun, long timeout, StoreProfile profile) {
-        scheduler.credit(one -> share(one, generator.repertoire().sizes().get(0), timeout, profile));
-        return scheduler.first(canRun.and(Strategy::goesFirst)).or(() -> scheduler.first(canRun));
+        // The shares depend on what the first episodes measure, so no time is shared out before it is needed.
+        return scheduler.first(canRun.and(Strategy::goesFirst)).or(() -> {
+            scheduler.credit(one -> share(one, generator.repertoire().sizes().get(0), timeout, profile));
+            return scheduler.first(canRun);
+        });
     }
 
     /** Returns the share of a strategy on a cluster that is started for it. */

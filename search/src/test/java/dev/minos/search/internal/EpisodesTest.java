@@ -184,6 +184,37 @@ final class EpisodesTest {
     }
 
     @Test
+    void theFailoverIsKnownOnceTheProbeIsHealedSoAJobThatMustKeepItsNodesUpGetsReplicationOnFiveNodes() {
+        Store store = new Store(List.of(3, 5), THREE.capabilities(), List.of());
+        Episodes episodes = new Episodes(store, scope(store), 1, new SearchRecord());
+        assertTrue(episodes.next(1, new ClusterUse()).isProbe());
+        assertTrue(episodes.next(2, new ClusterUse()).author() instanceof Bursts);
+
+        episodes.probed(Duration.ofMillis(2_345));
+
+        assertEquals(2_345, episodes.profile().failover());
+        ClusterUse light = new ClusterUse();
+        light.isLight = true;
+        for (int number = 3; number < 10; number++) {
+            PlannedEpisode next = episodes.next(number, light);
+            assertEquals("replication", next.strategy());
+            assertEquals(5, next.fitted().nodes());
+            Duration allowed = next.fitted().timing().recoverWithin();
+            assertFalse(next.hasStalled(allowed));
+            assertTrue(next.hasStalled(allowed.plusSeconds(2)));
+        }
+    }
+
+    @Test
+    void aProbeUnderWhichTheStoreNeverServedShowsNoFailover() {
+        Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
+        PlannedEpisode probe = episodes.next(1, new ClusterUse());
+        episodes.probed(Duration.ofSeconds(12));
+        assertFalse(episodes.profile().knowsFailover());
+        assertFalse(probe.hasStalled(Duration.ofHours(1)));
+    }
+
+    @Test
     void aProbeABurstAndAnEarlierFindingThatCouldNotRunBesideOthersRunLater() {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         episodes.postpone(episodes.next(1, new ClusterUse()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Saturation;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,15 +46,27 @@ final class JobLimitTest {
     @ParameterizedTest
     @CsvSource({"2, 5500, 2400, 1", "2, 5500, 30000, 4", "2, 0, 1200, 4", "32, 5500, 2400, 17"})
     void idleProcessorsAdmitOnlyAsManyJobsAsCanRestartAtOnce(int cores, long cpuMillis, long failover, int jobs) {
-        limit.learnRestart(cores, cpuMillis, failover);
+        limit.learnRestart(cores, profile(cpuMillis, failover), false);
         assertEquals(jobs, simulate(cores, 256, 0.4, 1, 120));
+    }
+
+    private static StoreProfile profile(long cpuMillis, long failover) {
+        return StoreProfile.assumed(failover, 0, 0).after(new StoreProfile.Start(1, cpuMillis));
+    }
+
+    @Test
+    void workThatKeepsTheNodesUpAdmitsAJobForEachCoreButNotItsRestarts() {
+        limit.learnRestart(2, profile(5_500, 2_400), true);
+        assertEquals(2, simulate(2, 256, 0.4, 1, 120));
+        assertTrue(limit.mayRestart(0));
+        assertFalse(limit.mayRestart(1));
     }
 
     @Test
     void aCostlierStartEndsTheJobsThatWereAddedButNotThoseOfTheUser() {
         limit = new JobLimit(2, 256, true);
         assertEquals(4, simulate(2, 24, 0.4, 1, 60));
-        limit.learnRestart(2, 9_000, 1_200);
+        limit.learnRestart(2, profile(9_000, 1_200), false);
         assertEquals(2, limit.allowed());
     }
 

@@ -22,6 +22,7 @@ public final class RunState {
     private final LongAdder operations = new LongAdder();
     private final long createdNanos = System.nanoTime();
     private final Meter meter = new Meter();
+    private final WriteGaps writeGaps = new WriteGaps(System::nanoTime);
     private final Shared shared;
     private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
     private long enteredNanos = createdNanos;
@@ -98,6 +99,10 @@ public final class RunState {
 
     public Meter meter() {
         return meter;
+    }
+
+    public WriteGaps writeGaps() {
+        return writeGaps;
     }
 
     public long operations() {

@@ -9,6 +9,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.result.ClusterAge;
 import dev.minos.system.SystemUnderTest;
 import java.io.Closeable;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -147,6 +149,11 @@ public final class WarmCluster implements AutoCloseable {
     /** Later episodes heal their faults, and are judged, once the time since their first step meets the condition. */
     public void limit(Predicate<Duration> isOver) {
         isOverBudget = isOver;
+    }
+
+    /** Returns the state of the episode that is running. Any thread may call it. */
+    public Optional<RunState> running() {
+        return Optional.ofNullable(current).map(ScenarioRun::state);
     }
 
     /** The time of each phase of the latest episode. */

@@ -20,6 +20,9 @@ record Composer(DrawContext context) {
     /** A few such values fill a page. */
     private static final int TOUR_VALUE_BYTES = 1_000;
 
+    /** The usual clients of watches would take a minute for the writes of a lag. */
+    private static final int CROWD_OF_A_LAG = 4;
+
     /** @param isAlone whether no other workload shares the processors */
     Generator.Part part(String workload, Strategy.Draft draft, boolean isAlone) {
         TrafficProfile traffic = draft.traffic();
@@ -41,10 +44,15 @@ record Composer(DrawContext context) {
             Duration timeout = traffic.saturates()
                             || (traffic == TrafficProfile.USUAL && draft.steps().isEmpty())
                     ? SECOND.multipliedBy(3)
-                    : clients.workload().timeout();
+                    : traffic == TrafficProfile.SPREAD
+                            ? underElections(clients.workload().timeout())
+                            : clients.workload().timeout();
             ClientChoices crowd = new ClientChoices(context, draft);
             Workload usual = clients.workload()
                     .withGroups(Workloads.scaled(traffic.groups(clients.workload(), context), factor));
+            if (draft.waitsForManyWrites() && workload.equals(WorkloadSource.WATCH)) {
+                usual = usual.withGroups(Workloads.crowded(usual.groups(), CROWD_OF_A_LAG));
+            }
             Workload drawn = isAlone ? usual.withGroups(crowd.alone(usual)) : usual;
             clients = data.of(Workloads.with(clients, timeout, crowd.withRareReads(drawn)));
             valueBytes = data.valueBytes(clients.workload());
@@ -55,6 +63,17 @@ record Composer(DrawContext context) {
                 && traffic != TrafficProfile.USUAL
                 && traffic != TrafficProfile.IMPATIENT;
         return new Generator.Part(workload, under(draft, stops ? clients.withStopAtViolation() : clients), valueBytes);
+    }
+
+    /**
+     * Clients that all wait for a deposed leader leave its successor without work. Clients that give up much sooner than a
+     * heavy store elects leave it a backlog of abandoned requests.
+     */
+    private Duration underElections(Duration drawn) {
+        StoreProfile profile = context.profile();
+        long least = profile.isHeavy() ? Math.max(Millis.LEAST_HEAVY_TIMEOUT, context.scale() / 2) : 0;
+        long most = Math.max(Millis.PATIENT_CLIENT, context.scale());
+        return Duration.ofMillis(Math.min(most, Math.max(least, drawn.toMillis())));
     }
 
     private Scenario under(Strategy.Draft faults, Scenario clients) {

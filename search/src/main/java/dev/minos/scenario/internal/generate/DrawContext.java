@@ -10,6 +10,7 @@ import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
@@ -109,6 +110,11 @@ public record DrawContext(
     /** A store that has a majority should serve within this time, also after a split vote and with clients that back off. */
     public long patience() {
         return 2_000 + 4 * failover() + profile.restart();
+    }
+
+    /** A store that has a majority and does not serve for this long has stalled. */
+    public long recovery() {
+        return Math.max(Timing.RECOVER_WITHIN.toMillis(), 5 * failover());
     }
 
     /** A step begins after a pause, once the store has taken writes again for so long. */

@@ -24,6 +24,8 @@ public record Handling(
         NOTHING,
         /** Its faults aim at elections, so it has tested too little unless the leader changes and writes succeed. */
         ELECTIONS,
+        /** Each of its steps waits until the store serves, so its faults end once the store has stalled. */
+        SITUATIONS,
         /** It has the same faults in every search, so such episodes alone do not let a search pass. */
         FAILOVER,
         /** It shows whether the store keeps its leader with the cluster's election timeout. */

@@ -63,6 +63,9 @@ public interface SearchParameters {
         double LAG_UNTRIED = 0.2;
         double LAG = 0.02;
 
+        /** While no lag has been long enough for a snapshot, which no other strategy then makes the store send. */
+        double LAG_GROWING = 0.8;
+
         /** The share of the first lag grows with the cost of a restart, up to this. */
         double MOST_FIRST_LAG = 1.5;
 
@@ -253,7 +256,7 @@ public interface SearchParameters {
         /** Choices that need a restart get rarer if one takes longer. */
         long FREE_RESTART = 600;
 
-        /** A store whose start takes this much processor time gets the least request rate. */
+        /** A store whose start takes this much processor time is heavy, and gets the least request rate. */
         long START_CPU_AT_LEAST_RATE = 1_500;
 
         /** Each such time in the start of a cluster adds 1 to the opening share of replication. */
@@ -261,6 +264,15 @@ public interface SearchParameters {
 
         /** The restarts of all jobs at once may keep the processors busy for this long, or for a failover. */
         long SIMULTANEOUS_RESTARTS = 3_000;
+
+        /** A fault under which the store must serve, and does not, outlasts the time that it has for that by this much. */
+        long BEYOND_A_STALL = 1_000;
+
+        /** A heavy store's clients wait at least this long under elections, because its nodes answer slowly until they are warm. */
+        long LEAST_HEAVY_TIMEOUT = 500;
+
+        /** Further jobs of a heavy store wait so long for its failover time, since they would otherwise begin with restarts. */
+        long WAIT_FOR_FAILOVER = 10_000;
 
         long MOST_FAULT_TIME = 40_000;
         long LEAST_CLUSTER_LIFE = 10_000;

@@ -172,6 +172,11 @@ public record StoreProfile(
         return Math.max(Decay.STRONG, Math.min(1, Millis.USUAL_RECOVERY / (1.0 + Math.max(restart(), nodeStart))));
     }
 
+    /** Returns whether a few of its clusters can keep the processors busy, as those of JVMs do. */
+    public boolean isHeavy() {
+        return startCpu >= Millis.START_CPU_AT_LEAST_RATE;
+    }
+
     /** So many requests per second leave the nodes the processor time that they need to restart. */
     public int rate() {
         double spare = Math.max(1, (double) Millis.START_CPU_AT_LEAST_RATE / Math.max(1, startCpu));

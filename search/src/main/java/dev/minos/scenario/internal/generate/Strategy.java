@@ -41,7 +41,8 @@ public interface Strategy {
         }
 
         public boolean waitsForManyWrites() {
-            return steps.stream().map(Plan.Step::until).anyMatch(until -> until != null && until.writes() > 100);
+            return traffic != TrafficProfile.SPREAD
+                    && steps.stream().map(Plan.Step::until).anyMatch(until -> until != null && until.writes() > 100);
         }
     }
 
@@ -81,6 +82,11 @@ public interface Strategy {
 
     /** Returns whether its faults are about local recovery, so that a single node, which no replica repairs, is worth a start. */
     default boolean suitsOneNode() {
+        return false;
+    }
+
+    /** Returns whether its episodes restart few nodes, so that they can run beside a job that restarts all of its own. */
+    default boolean keepsNodesUp() {
         return false;
     }
 

@@ -98,9 +98,7 @@ public enum TrafficProfile {
         if (!usual.kind().isOfRegisters()) {
             boolean racesCommits = this == DENSE && Pairs.Kind.of(usual.kind().word()) == Pairs.Kind.TRANSACTIONS;
             int crowd = this == SPREAD ? 2 : racesCommits ? 3 : 1;
-            return Workloads.scaled(usual.groups(), factor).stream()
-                    .map(group -> new ClientGroup(group.clients() * crowd, group.rate(), group.mix()))
-                    .toList();
+            return Workloads.crowded(Workloads.scaled(usual.groups(), factor), crowd);
         }
         int nodes = context.size();
         int count = Math.max(3, nodes);
@@ -114,9 +112,9 @@ public enum TrafficProfile {
         return switch (this) {
             case USUAL, IMPATIENT -> usual.groups();
             case SPREAD -> {
-                int writers = nodes
-                        * context.choices()
-                                .leastTried("writers", nodes > 3 ? List.of(1, 2) : List.of(2, 4), Decay.MILD);
+                int few = nodes > 3 ? 1 : 2;
+                List<Integer> perNode = context.profile().isHeavy() ? List.of(few) : List.of(few, 2 * few);
+                int writers = nodes * context.choices().leastTried("writers", perNode, Decay.MILD);
                 // The clients of a group send at the same moments, so the rates have no common divisor.
                 yield List.of(
                         new ClientGroup(writers, 13, mixed),

@@ -11,6 +11,7 @@ import java.util.function.Function;
 public interface WorkloadSource {
     String REGISTERS = "registers";
     String LOG = "log";
+    String WATCH = "watch";
     List<String> TRANSACTIONS = List.of("list-append", "rw-register", "bank");
 
     /**
@@ -29,7 +30,7 @@ public interface WorkloadSource {
         Map<String, WorkloadSource> all = new LinkedHashMap<>();
         all.put(REGISTERS, Workloads::registers);
         for (String name :
-                List.of("list-append", "rw-register", "bank", "counter", "set", "lock", "watch", "pages", LOG)) {
+                List.of("list-append", "rw-register", "bank", "counter", "set", "lock", WATCH, "pages", LOG)) {
             all.put(
                     name,
                     (nodes, failover, choices) ->

@@ -63,6 +63,12 @@ public final class Workloads {
                 .toList();
     }
 
+    static List<ClientGroup> crowded(List<ClientGroup> groups, int times) {
+        return groups.stream()
+                .map(group -> new ClientGroup(group.clients() * times, group.rate(), group.mix()))
+                .toList();
+    }
+
     static Scenario scaled(Scenario clients, double factor) {
         Workload workload = clients.workload();
         // A group with one slow client at each node has no request to spare for a verdict.

@@ -9,6 +9,7 @@ import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
@@ -27,16 +28,29 @@ import java.util.stream.Stream;
 
 /** Takes a replicated store through one {@link Situation} after another, those first that no episode has reached. */
 public final class Replication implements Strategy {
-    /** An episode has at least so many steps, and otherwise about as many as its time has failovers. */
-    private static final int LEAST_STEPS = 3;
+    private static final Handling HANDLING = Handling.USUAL.measuring(Handling.Measures.SITUATIONS);
 
-    private static final int USUAL_STEPS = 8;
+    /** An episode is short, because a later fault may repair what only the final reads would show. */
+    private static final long USUAL_MILLIS = 10_000;
+
+    private static final int FAILOVERS_OF_A_STEP = 2;
+    private static final int LEAST_STEPS = 3;
+    private static final int MOST_STEPS = 10;
+
+    /** A heavy store needs several times its failover time to take a node back. */
+    private static final int MOST_HEAVY_STEPS = 6;
+
+    /** The first scripts restart no node unless their situation is about that. */
+    private static final int QUICK_SCRIPTS = 4;
 
     /** The opening ends after so many scripts, which is about two for each situation. */
     private static final int OPENING_SCRIPTS = 32;
 
     /** A situation that no episode with a verdict has reached is drawn so many times as often. */
-    private static final double UNREACHED_WEIGHT = 2;
+    private static final double UNREACHED_WEIGHT = 3;
+
+    /** So is one that needs five nodes, which not every cluster has. */
+    private static final double OF_FIVE_WEIGHT = 3;
 
     private final Set<String> reached = new HashSet<>();
     private final Map<Setup, Integer> scriptsBySetup = new EnumMap<>(Setup.class);
@@ -78,12 +92,8 @@ public final class Replication implements Strategy {
 
     private static List<Situation> possible(DrawContext context) {
         return Stream.of(Situation.values())
-                .filter(situation -> suits(context)
-                        && switch (situation) {
-                            case LEADER_IN_MINORITY, MISSED_TERMS -> context.size() >= 5;
-                            case SNAPSHOT_RECEIVED -> context.cluster().snapshotsOften();
-                            default -> true;
-                        })
+                .filter(situation -> suits(context) && (context.size() >= 5 || !situation.needsFiveNodes()))
+                .filter(situation -> situation != Situation.SNAPSHOT_RECEIVED || context.cluster().snapshotsOften())
                 .filter(situation -> Scripts.kinds(situation, context).stream()
                         .noneMatch(kind -> context.faults(kind).isEmpty()))
                 .toList();
@@ -119,6 +129,11 @@ public final class Replication implements Strategy {
         return true;
     }
 
+    @Override
+    public boolean keepsNodesUp() {
+        return true;
+    }
+
     /** Disks and clocks that can fail would slow the nodes down, and after lost packets TCP backs off. */
     @Override
     public ClusterRequirements requirements(DrawContext usual) {
@@ -132,26 +147,32 @@ public final class Replication implements Strategy {
 
     @Override
     public Draft draw(DrawContext context) {
-        long millis = Math.max(
-                context.profile().faultTime(), Math.min(Millis.MOST_FAULT_TIME, USUAL_STEPS * context.failover()));
+        long fitting = Math.max(USUAL_MILLIS, context.profile().faultTime()) / (FAILOVERS_OF_A_STEP * context.failover());
+        int most = context.profile().isHeavy() ? MOST_HEAVY_STEPS : MOST_STEPS;
         List<Situation> possible = possible(context);
         List<Plan.Step> steps = new ArrayList<>();
-        while (steps.size() < Math.max(LEAST_STEPS, millis / context.failover())) {
+        while (steps.size() < Math.max(LEAST_STEPS, Math.min(most, fitting))) {
             Situation next = context.choices()
                     .leastTried(
                             "situation of " + context.size(), possible, Situation::text, one -> weight(one, context));
-            steps.addAll(Scripts.draw(next, context));
+            steps.addAll(Scripts.draw(next, context, scripts < QUICK_SCRIPTS ? 0 : killWeight(context)));
             scriptsBySetup.merge(Setup.of(context.cluster()), 1, Integer::sum);
             scripts++;
         }
-        return new Draft(TrafficProfile.SPREAD, steps);
+        return new Draft(TrafficProfile.SPREAD, steps, List.of(), HANDLING);
     }
 
-    /** A script that restarts a node is drawn less often, by the failovers that would fit into the restart. */
     private double weight(Situation situation, DrawContext context) {
-        boolean restarts = Scripts.kinds(situation, context).contains(FaultKind.KILL);
-        double cost = restarts ? 1 + (double) context.profile().restart() / context.failover() : 1;
-        return (reached.contains(situation.text()) ? 1 : UNREACHED_WEIGHT) / cost;
+        double ofKills = Scripts.kinds(situation, context).contains(FaultKind.KILL) ? killWeight(context) : 1;
+        return (reached.contains(situation.text()) ? 1 : UNREACHED_WEIGHT)
+                * (situation.needsFiveNodes() ? OF_FIVE_WEIGHT : 1)
+                * (scripts < QUICK_SCRIPTS ? Math.pow(ofKills, QUICK_SCRIPTS) : ofKills);
+    }
+
+    /** A kill is drawn less often than a cut, by the time that its restart adds to a step. */
+    private static double killWeight(DrawContext context) {
+        double step = FAILOVERS_OF_A_STEP * context.failover();
+        return step / (step + context.profile().restart());
     }
 
     @Override

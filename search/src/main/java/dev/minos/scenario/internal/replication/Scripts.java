@@ -8,6 +8,7 @@ import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.When;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,8 @@ final class Scripts {
     private static final int FEW_WRITES = 8;
     private static final int SOME_WRITES = 40;
 
-    /** More than a frequent snapshot interval, and few enough for the usual request rate. */
-    private static final int MANY_WRITES = 100;
+    /** More than a frequent snapshot interval, and than many stores send in one message. */
+    private static final int MANY_WRITES = 300;
 
     private final DrawContext context;
     private final Choices choices;
@@ -39,24 +40,29 @@ final class Scripts {
     /** The number of nodes that may be away at once. */
     private final int spare;
 
+    /** A store that does not serve under a fault is waited for until that is a violation. */
     private final long patience;
+
+    private final double killWeight;
     private final List<Plan.Step> steps = new ArrayList<>();
 
-    private Scripts(DrawContext context, Choices choices) {
+    private Scripts(DrawContext context, Choices choices, double killWeight) {
+        this.killWeight = killWeight;
         this.context = context;
         this.choices = choices;
         this.last = context.size() - 1;
         this.spare = last / 2;
-        this.patience = context.patience();
+        this.patience = context.recovery() + 2 * Millis.BEYOND_A_STALL;
     }
 
-    static List<Plan.Step> draw(Situation situation, DrawContext context) {
-        return new Scripts(context, context.choices()).write(situation);
+    /** @param killWeight from 0 to 1, for the nodes that could also be cut off or paused */
+    static List<Plan.Step> draw(Situation situation, DrawContext context, double killWeight) {
+        return new Scripts(context, context.choices(), killWeight).write(situation);
     }
 
     /** Returns the kinds of fault that a script needs. No choice is counted. */
     static List<FaultKind> kinds(Situation situation, DrawContext context) {
-        return new Scripts(context, new Choices())
+        return new Scripts(context, new Choices(), 0)
                 .write(situation).stream()
                         .map(step -> FaultKind.of(step.fault()))
                         .toList();
@@ -79,7 +85,7 @@ final class Scripts {
             case CAUGHT_UP_NODE_LEADS -> caughtUpNodeLeads();
             case CATCH_UP_INTERRUPTED -> catchUpInterrupted();
             case FOLLOWER_RESTARTED -> followerRestarted();
-            case SNAPSHOT_RECEIVED -> until(begin(), removal(anyFollower()), MANY_WRITES);
+            case SNAPSHOT_RECEIVED -> until(begin(), removal(anyFollower()), choices.between(MANY_WRITES / 3.0, MANY_WRITES));
         };
         steps.add(end);
         return steps;
@@ -172,7 +178,9 @@ final class Scripts {
 
     /** A leader with a lease may acknowledge writes while it is cut off, so they do not end the fault before an election is due. */
     private Plan.Step until(When when, String fault, long writes) {
-        long least = Alias.in(fault).contains(Alias.IT) ? elections(0.9, 1.5) : DRAINED;
+        long brief = Alias.in(fault).contains(Alias.IT) ? elections(0.9, 1.5) : DRAINED;
+        // A node that is away for long also runs into its timeouts, and stands for election again and again.
+        long least = choices.either("brief absence", Decay.STRONG) ? brief : elections(2.5, 4);
         return when.inject(Fault.parse(fault), least, (int) writes, least + patience);
     }
 
@@ -181,13 +189,14 @@ final class Scripts {
         return begin().inject(Fault.parse(fault), choices.between(context.failover(), 2.0 * context.failover()));
     }
 
-    /** Cuts and pauses need no restart, so nodes are killed only if the search has neither. */
     private String removal(String nodes) {
-        String cut = nodes.contains(",") ? "partition " : "isolate ";
-        if (has(FaultKind.ISOLATE) && (!has(FaultKind.PAUSE) || choices.either("cut or pause", Decay.STRONG))) {
-            return cut + nodes;
-        }
-        return (has(FaultKind.PAUSE) ? "pause " : "kill ") + nodes;
+        List<FaultKind> kinds = Choices.preferring(List.of(FaultKind.ISOLATE, FaultKind.PAUSE, FaultKind.KILL), this::has);
+        FaultKind kind = choices.leastTried("removal", kinds, FaultKind::verb, one -> switch (one) {
+            case ISOLATE -> 1;
+            case PAUSE -> Decay.STRONG;
+            default -> Decay.HALF * killWeight;
+        });
+        return (kind == FaultKind.ISOLATE && nodes.contains(",") ? FaultKind.PARTITION : kind).verb() + " " + nodes;
     }
 
     private boolean has(FaultKind kind) {

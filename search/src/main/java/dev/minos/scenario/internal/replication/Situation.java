@@ -63,6 +63,10 @@ public enum Situation {
                 .orElse(text);
     }
 
+    boolean needsFiveNodes() {
+        return this == LEADER_IN_MINORITY || this == MISSED_TERMS;
+    }
+
     boolean isIn(Timeline run) {
         return switch (this) {
             case LEADER_CUT_OFF ->

@@ -70,6 +70,11 @@ final class ChainPlan {
     /** A store that has no reason not to serve gets this long to do so. */
     private final long patience;
 
+    /** Such a store needs seconds to take a node back, so it would not serve at all during a long chain. */
+    private final boolean isHeavy;
+
+    private final @Nullable FaultTemplate removal;
+
     private final List<Plan.Step> steps = new ArrayList<>();
 
     /** Every link has this delay, which leaves time to strike between a message and its effect. */
@@ -133,6 +138,8 @@ final class ChainPlan {
         nodes = cluster.nodes();
         election = (context.profile().election() + context.profile().slack()) * (cluster.isRelaxed() ? 2 : 1);
         restart = context.profile().restart();
+        isHeavy = context.profile().isHeavy();
+        removal = context.repertoire().removal();
         patience = Math.max(8 * election + restart, context.patience()) + restart;
         // Over slow links a log always has a tail, and a node seldom has nothing but its snapshot.
         double fast = snapshotsOften ? 1 : cluster.isRelaxed() ? Decay.SLIGHT : Decay.STRONG;
@@ -167,6 +174,11 @@ final class ChainPlan {
                 chain();
             }
             prolongUntilServed();
+        }
+        if (seesElections && removal != null && steps.stream().allMatch(step -> step.until() == null)) {
+            // Without a write under some fault, the episode would get no verdict.
+            When serving = When.then(0).on(Event.WRITE, 0, patience);
+            steps.add(serving.inject(aim(removal, Alias.IT), election, SERVED_WRITES, election + patience));
         }
         if (delay > 0) {
             steps.add(0, When.then(0).inject(Fault.parse("slow all>all " + delay + "ms"), length));
@@ -221,7 +233,7 @@ final class ChainPlan {
         Event serving = seesElections ? Event.WRITE : Event.LEADER;
         Start start = opening(new Start(start(rest).on(serving, 0, patience), 0, Roles.LEADER));
         String node = Alias.IT;
-        for (long left = choices.between(3, 7); left > 0; left--) {
+        for (long left = isHeavy ? choices.between(2, 4) : choices.between(3, 7); left > 0; left--) {
             // What a leader has committed without this node shows only after the next election.
             left += left == 1 && start.roles() == Roles.ELECTED && !node.equals(Alias.IT) ? 1 : 0;
             FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(Chance.DEAFEN_CANDIDATE)

@@ -12,13 +12,17 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
+import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.RunEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** A follower falls behind until it needs a snapshot. Once that has worked, it also crashes while it installs one. */
+/**
+ * A follower falls behind until it needs a snapshot, which it gets over a slow link while clients go on using it. Once that
+ * has worked, it also crashes while it installs one.
+ */
 public final class Lag implements Strategy {
     /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
     private static final int SHORTEST = 300;
@@ -33,7 +37,11 @@ public final class Lag implements Strategy {
     /** A lag is too costly to leave the moment to chance, so the crashes strike this many fsyncs in turn. */
     private static final int FSYNCS = 4;
 
+    private static final String SLOW_TRANSFER = "60000B/s";
+    private static final long TRANSFER_MILLIS = 3_000;
+
     private int writes;
+    private boolean hasBegun;
     private int crashes;
     private boolean isEnough;
     private boolean isHopeless;
@@ -57,7 +65,7 @@ public final class Lag implements Strategy {
         double ease = context.profile().ease();
         // A store that restarts slowly gets few episodes, and the other strategies seldom make it send a snapshot.
         double first = Math.min(Share.MOST_FIRST_LAG, Share.LAG_UNTRIED / ease);
-        double early = writes == 0 ? first : Share.LAG_UNTRIED * (2 - ease);
+        double early = writes == 0 ? first : isEnough ? Share.LAG_UNTRIED * (2 - ease) : Share.LAG_GROWING;
         return !mayWork ? 0 : hasUntried ? early : Share.LAG;
     }
 
@@ -90,8 +98,15 @@ public final class Lag implements Strategy {
                     .inject(Fault.parse("slow-fsync " + node + " " + FSYNC_MILLIS + "ms"), patience + after));
             When installing = When.instead(0).on(Event.SNAPSHOT, "received", after, patience);
             steps.add(installing.inject(Fault.parse("kill it"), 100));
+            return new Draft(TrafficProfile.FILLING, steps);
         }
-        return new Draft(TrafficProfile.FILLING, steps);
+        if (!context.faults(FaultKind.THROTTLE).isEmpty()) {
+            steps.add(When.then(0).inject(Fault.parse("throttle all>" + node + " " + SLOW_TRANSFER), TRANSFER_MILLIS));
+        }
+        // A watch is the one request that lasts through an installation. Registers show more else, so they go first.
+        boolean watches = hasBegun && context.workloads().contains(WorkloadSource.WATCH);
+        hasBegun = true;
+        return new Draft(TrafficProfile.FILLING, steps, watches ? List.of(WorkloadSource.WATCH) : List.of());
     }
 
     @Override

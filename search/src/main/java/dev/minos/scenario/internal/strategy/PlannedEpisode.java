@@ -5,6 +5,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Handling;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.time.Duration;
@@ -49,6 +50,12 @@ public record PlannedEpisode(
 
     public boolean isProbe() {
         return handling().measures() == Handling.Measures.FAILOVER;
+    }
+
+    /** Returns whether so long a time without a write proves a stall, after which its further steps would wait in vain. */
+    public boolean hasStalled(Duration withoutWrite) {
+        Duration proof = fitted().timing().recoverWithin().plusMillis(Millis.BEYOND_A_STALL);
+        return handling().measures() == Handling.Measures.SITUATIONS && withoutWrite.compareTo(proof) > 0;
     }
 
     public boolean aimsAtElections() {

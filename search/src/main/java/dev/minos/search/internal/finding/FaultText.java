@@ -2,10 +2,16 @@ package dev.minos.search.internal.finding;
 
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.report.internal.html.Formats;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Faults in words, for readers who do not know the syntax of plans. */
 public final class FaultText {
@@ -39,6 +45,11 @@ public final class FaultText {
         {"last-restarted", "the node that restarted last"},
     };
 
+    private static final List<String> OF_DISKS = Stream.of(
+                    FaultKind.UNSYNC_DROP, FaultKind.TORN_WRITE, FaultKind.DISK_ERROR, FaultKind.DISK_FULL)
+            .map(FaultKind::verb)
+            .toList();
+
     private static final String START = "(?<=^|\\d s: )";
 
     /** Its groups are the nodes, the operations, the glob and the percentage. */
@@ -46,6 +57,27 @@ public final class FaultText {
             Pattern.compile(START + "disk-error (\\S+)((?: read| write| fsync)*)( \\S+)??( \\d+%)?$");
 
     private FaultText() {}
+
+    /**
+     * Returns lines on the listed faults that have not run. In a cluster the disks come late, so they get a line of their own.
+     *
+     * @param ran each begins with the name of a fault that ran to a verdict
+     */
+    static List<String> neverRan(Collection<String> listed, Collection<String> ran) {
+        List<String> left = listed.stream()
+                .filter(fault -> ran.stream().noneMatch(one -> (one + " ").startsWith(fault + " ")))
+                .toList();
+        List<String> ofDisks = listed.stream().filter(OF_DISKS::contains).toList();
+        List<String> lines = new ArrayList<>();
+        if (!left.isEmpty()) {
+            String names = left.stream().map(FaultText::name).collect(Collectors.joining(", "));
+            lines.add("These faults never ran to a verdict: " + names + ".");
+        }
+        if (!ofDisks.isEmpty() && left.containsAll(ofDisks)) {
+            lines.add("The search has not got to the disk faults; run it again to continue it, or run it with --crash-points.");
+        }
+        return lines;
+    }
 
     /** Rewrites the fault at the start of a line, or after its time. Faults such as {@code kill n1} are plain already. */
     static String words(String line) {

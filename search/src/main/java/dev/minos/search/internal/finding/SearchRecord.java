@@ -315,13 +315,9 @@ public final class SearchRecord {
         return lines;
     }
 
-    /** A line with the faults that were ever listed and are still untested; none if there is no such fault. */
+    /** Returns lines on the faults that were ever listed and are still untested; none if there is no such fault. */
     public List<String> neverRan() {
-        String names = listedFaults.stream()
-                .filter(fault -> situations.keySet().stream().noneMatch(one -> (one + " ").startsWith(fault + " ")))
-                .map(FaultText::name)
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
+        return FaultText.neverRan(listedFaults, situations.keySet());
     }
 
     public Map<String, StrategyTotals.Totals> strategies() {

@@ -53,13 +53,36 @@ final class ReplicationTest {
     void aScriptBeginsAtAWriteAndEndsWithWritesUnlessTheStoreNeedNotServe() {
         Set<Situation> unserved = Set.of(Situation.LEADER_DEAF, Situation.PARTIAL_PARTITION, Situation.NO_MAJORITY);
         for (Situation situation : Situation.values()) {
-            List<Plan.Step> steps = Scripts.draw(situation, generator.context(cluster(5), SLOW));
+            List<Plan.Step> steps = Scripts.draw(situation, generator.context(cluster(5), SLOW), 0);
             assertEquals(
                     Trigger.Event.WRITE,
                     Objects.requireNonNull(steps.get(0).trigger()).event(),
                     situation.text());
             assertEquals(
                     unserved.contains(situation), steps.get(steps.size() - 1).until() == null, situation.text());
+        }
+    }
+
+    @Test
+    void aFaultUnderWhichTheStoreMustServeCanOutlastTheTimeThatItHasForThat() {
+        Replication strategy = new Replication();
+        for (int number = 1; number <= 6; number++) {
+            Scenario drawn = generator.draw(number, cluster(5), SLOW, strategy::draw).scenario();
+            for (Plan.Step step : drawn.plan().steps()) {
+                Plan.Until until = step.until();
+                assertTrue(until == null || until.within().compareTo(drawn.timing().recoverWithin()) > 0, step::toString);
+            }
+        }
+    }
+
+    @Test
+    void theClientsOfAHeavyStoreNeitherOutwaitAFailoverNorAbandonRequestsAtOnce() {
+        StoreProfile heavy = StoreProfile.assumed(2_000, 0, 250).after(new StoreProfile.Start(4_000, 4_000));
+        Replication strategy = new Replication();
+        for (int number = 1; number <= 9; number++) {
+            Scenario drawn = generator.draw(number, cluster(3), heavy, strategy::draw).scenario();
+            long timeout = drawn.workload().timeout().toMillis();
+            assertTrue(1_000 <= timeout && timeout <= 2_000, timeout + " ms");
         }
     }
 

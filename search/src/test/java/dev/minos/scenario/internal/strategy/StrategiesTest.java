@@ -136,13 +136,22 @@ final class StrategiesTest {
 
     @Test
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
-        assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
-        // Only the first lag of a heavy store has a raised share.
+        // The first lag has a share of its own.
+        Lag light = new Lag();
+        assertEquals(List.of(300), lags(untried(light, DISKS, LIGHT, TAKEN)));
+        assertEquals(List.of(1500, 7500), lags(untried(light, DISKS, LIGHT, TAKEN)));
         Lag heavy = new Lag();
         assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
+    }
+
+    @Test
+    void aFollowerThatHasLaggedCatchesUpOverASlowLink() {
+        assertEquals(
+                List.of("isolate follower-1", "throttle all>follower-1 60000B/s"),
+                faults(untried(new Lag(), DISKS, LIGHT).get(0)));
     }
 
     @Test

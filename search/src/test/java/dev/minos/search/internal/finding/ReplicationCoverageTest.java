@@ -70,6 +70,20 @@ final class ReplicationCoverageTest {
     }
 
     @Test
+    void theResultSaysWhenNoFaultOfTheDisksHasRun() {
+        List<String> listed = List.of("kill", "slow-fsync", "unsync-drop", "disk-error");
+        assertEquals(
+                List.of(
+                        "These faults never ran to a verdict: unsync-drop, disk-error.",
+                        "The search has not got to the disk faults; run it again to continue it, or run it with --crash-points."),
+                FaultText.neverRan(listed, List.of("kill during election", "slow-fsync")));
+        assertEquals(
+                List.of("These faults never ran to a verdict: disk-error."),
+                FaultText.neverRan(listed, List.of("kill", "slow-fsync", "unsync-drop")));
+        assertEquals(NONE, FaultText.neverRan(List.of("kill"), List.of("kill")));
+    }
+
+    @Test
     void aJournalOfAnEarlierReleaseOwesNoSituation(@TempDir Path directory) throws IOException {
         Files.writeString(Journal.create(directory, "a").file(), """
                 {"scope":{"workloads":[],"faults":[],"events":[],"omitted":[],"needsFailover":true}}
