@@ -191,7 +191,8 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
-    void aFaultThatWaitsForManyWritesGetsThemFromRegistersOrFromACrowdWithWatches(@ForAll long seed) throws IOException {
+    void aFaultThatWaitsForManyWritesGetsThemFromRegistersOrFromACrowdWithWatches(@ForAll long seed)
+            throws IOException {
         List<Generator.Episode> waiting = minutes(20, SimulatedStore.LIGHT_RAFT, seed).stream()
                 .map(ran -> ran.episode().drawn())
                 .filter(one -> one.draft().waitsForManyWrites())

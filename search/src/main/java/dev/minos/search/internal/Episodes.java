@@ -187,7 +187,8 @@ final class Episodes {
         return one -> one.goesFirst() || (one.isUrgent(context, use.episodes) && !scheduler.isHeldBack(one));
     }
 
-    private PlannedEpisode fit(Strategy author, Generator.Episode drawn, DrawContext context, boolean isMeasured, int jobs) {
+    private PlannedEpisode fit(
+            Strategy author, Generator.Episode drawn, DrawContext context, boolean isMeasured, int jobs) {
         Handling handling = drawn.draft().handling();
         Calibration.Patience patience = calibration.patience(handling, isMeasured);
         List<Fault> expected = new ArrayList<>();

@@ -82,7 +82,9 @@ final class Strategies {
 
     /** Returns the strategy for a job that must keep its nodes up. */
     Optional<Strategy> light(DrawContext context) {
-        return all.stream().filter(one -> one.keepsNodesUp() && one.share(context) > 0).findFirst();
+        return all.stream()
+                .filter(one -> one.keepsNodesUp() && one.share(context) > 0)
+                .findFirst();
     }
 
     /** Returns whether an episode without faults is still owed, and can run on this cluster. */

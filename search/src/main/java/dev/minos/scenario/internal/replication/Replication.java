@@ -93,7 +93,8 @@ public final class Replication implements Strategy {
     private static List<Situation> possible(DrawContext context) {
         return Stream.of(Situation.values())
                 .filter(situation -> suits(context) && (context.size() >= 5 || !situation.needsFiveNodes()))
-                .filter(situation -> situation != Situation.SNAPSHOT_RECEIVED || context.cluster().snapshotsOften())
+                .filter(situation -> situation != Situation.SNAPSHOT_RECEIVED
+                        || context.cluster().snapshotsOften())
                 .filter(situation -> Scripts.kinds(situation, context).stream()
                         .noneMatch(kind -> context.faults(kind).isEmpty()))
                 .toList();
@@ -147,7 +148,8 @@ public final class Replication implements Strategy {
 
     @Override
     public Draft draw(DrawContext context) {
-        long fitting = Math.max(USUAL_MILLIS, context.profile().faultTime()) / (FAILOVERS_OF_A_STEP * context.failover());
+        long fitting =
+                Math.max(USUAL_MILLIS, context.profile().faultTime()) / (FAILOVERS_OF_A_STEP * context.failover());
         int most = context.profile().isHeavy() ? MOST_HEAVY_STEPS : MOST_STEPS;
         List<Situation> possible = possible(context);
         List<Plan.Step> steps = new ArrayList<>();

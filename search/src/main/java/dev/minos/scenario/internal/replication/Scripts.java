@@ -85,7 +85,8 @@ final class Scripts {
             case CAUGHT_UP_NODE_LEADS -> caughtUpNodeLeads();
             case CATCH_UP_INTERRUPTED -> catchUpInterrupted();
             case FOLLOWER_RESTARTED -> followerRestarted();
-            case SNAPSHOT_RECEIVED -> until(begin(), removal(anyFollower()), choices.between(MANY_WRITES / 3.0, MANY_WRITES));
+            case SNAPSHOT_RECEIVED ->
+                until(begin(), removal(anyFollower()), choices.between(MANY_WRITES / 3.0, MANY_WRITES));
         };
         steps.add(end);
         return steps;
@@ -190,7 +191,8 @@ final class Scripts {
     }
 
     private String removal(String nodes) {
-        List<FaultKind> kinds = Choices.preferring(List.of(FaultKind.ISOLATE, FaultKind.PAUSE, FaultKind.KILL), this::has);
+        List<FaultKind> kinds =
+                Choices.preferring(List.of(FaultKind.ISOLATE, FaultKind.PAUSE, FaultKind.KILL), this::has);
         FaultKind kind = choices.leastTried("removal", kinds, FaultKind::verb, one -> switch (one) {
             case ISOLATE -> 1;
             case PAUSE -> Decay.STRONG;

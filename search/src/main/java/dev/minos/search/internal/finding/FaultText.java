@@ -74,7 +74,8 @@ public final class FaultText {
             lines.add("These faults never ran to a verdict: " + names + ".");
         }
         if (!ofDisks.isEmpty() && left.containsAll(ofDisks)) {
-            lines.add("The search has not got to the disk faults; run it again to continue it, or run it with --crash-points.");
+            lines.add(
+                    "The search has not got to the disk faults; run it again to continue it, or run it with --crash-points.");
         }
         return lines;
     }

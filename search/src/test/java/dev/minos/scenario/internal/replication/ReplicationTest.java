@@ -67,10 +67,12 @@ final class ReplicationTest {
     void aFaultUnderWhichTheStoreMustServeCanOutlastTheTimeThatItHasForThat() {
         Replication strategy = new Replication();
         for (int number = 1; number <= 6; number++) {
-            Scenario drawn = generator.draw(number, cluster(5), SLOW, strategy::draw).scenario();
+            Scenario drawn =
+                    generator.draw(number, cluster(5), SLOW, strategy::draw).scenario();
             for (Plan.Step step : drawn.plan().steps()) {
                 Plan.Until until = step.until();
-                assertTrue(until == null || until.within().compareTo(drawn.timing().recoverWithin()) > 0, step::toString);
+                assertTrue(
+                        until == null || until.within().compareTo(drawn.timing().recoverWithin()) > 0, step::toString);
             }
         }
     }
@@ -80,7 +82,8 @@ final class ReplicationTest {
         StoreProfile heavy = StoreProfile.assumed(2_000, 0, 250).after(new StoreProfile.Start(4_000, 4_000));
         Replication strategy = new Replication();
         for (int number = 1; number <= 9; number++) {
-            Scenario drawn = generator.draw(number, cluster(3), heavy, strategy::draw).scenario();
+            Scenario drawn =
+                    generator.draw(number, cluster(3), heavy, strategy::draw).scenario();
             long timeout = drawn.workload().timeout().toMillis();
             assertTrue(1_000 <= timeout && timeout <= 2_000, timeout + " ms");
         }

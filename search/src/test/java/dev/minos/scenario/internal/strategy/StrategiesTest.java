@@ -136,13 +136,9 @@ final class StrategiesTest {
 
     @Test
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
-        // The first lag has a share of its own.
-        Lag light = new Lag();
-        assertEquals(List.of(300), lags(untried(light, DISKS, LIGHT, TAKEN)));
-        assertEquals(List.of(1500, 7500), lags(untried(light, DISKS, LIGHT, TAKEN)));
+        assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
         Lag heavy = new Lag();
-        assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
-        assertEquals(List.of(6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(1200, 6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
     }
