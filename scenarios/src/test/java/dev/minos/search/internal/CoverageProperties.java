@@ -18,7 +18,7 @@ import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.strategy.Lag;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
-import dev.minos.scenario.internal.strategy.Sweep;
+import dev.minos.scenario.internal.sweep.Sweep;
 import dev.minos.search.internal.finding.Coverage;
 import dev.minos.search.internal.finding.SearchRecord;
 import java.io.IOException;
@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -127,6 +128,19 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
+    void aStrategyThatIsLeftOutGetsNoEpisode(@ForAll long seed) throws IOException {
+        SimulatedStore store = SimulatedStore.LIGHT_RAFT;
+        Scope.Wish wish = new Scope.Wish(
+                scope(store).repertoire().workloads(), Map.of(), false, Set.copyOf(Scope.OPTIONAL_STRATEGIES));
+        Episodes episodes = new Episodes(store, new Scope(store, wish), seed, new SearchRecord());
+        assertEquals(
+                Set.of("failover-probe", "bursts", "combinations"),
+                search(store, episodes, all -> all.size() == 10).stream()
+                        .map(ran -> ran.episode().strategy())
+                        .collect(Collectors.toSet()));
+    }
+
+    @Property(tries = 2)
     void noTimeGoesToASingleShardOrToAFailoverThatIsNotPromised(@ForAll long seed) throws IOException {
         for (SimulatedStore store : SimulatedStore.values()) {
             List<Ran> all = minutes(5, store, seed);
@@ -177,13 +191,19 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
-    void aFaultThatWaitsForManyWritesGetsThemFromRegisters(@ForAll long seed) throws IOException {
+    void aFaultThatWaitsForManyWritesGetsThemFromRegistersOrFromACrowdWithWatches(@ForAll long seed)
+            throws IOException {
         List<Generator.Episode> waiting = minutes(20, SimulatedStore.LIGHT_RAFT, seed).stream()
                 .map(ran -> ran.episode().drawn())
                 .filter(one -> one.draft().waitsForManyWrites())
                 .toList();
         assertFalse(waiting.isEmpty());
-        waiting.forEach(one -> assertEquals("registers", one.workload()));
+        assertEquals(
+                Set.of("registers", "watch"),
+                waiting.stream().map(Generator.Episode::workload).collect(Collectors.toSet()));
+        waiting.stream()
+                .filter(one -> one.workload().equals("watch"))
+                .forEach(one -> assertTrue(one.scenario().workload().clients() >= 24, one::toString));
     }
 
     @Property(tries = 2)

@@ -1,6 +1,8 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Saturation;
+import dev.minos.scenario.internal.generate.SearchParameters.Millis;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
 
 /**
@@ -31,6 +33,9 @@ final class JobLimit {
     private double utilization;
     private double utilizationOfAJob;
     private long bytesOfAJob = 1;
+    private long cpuMillisOfAStart = 1;
+    private int restarting = Integer.MAX_VALUE;
+    private int affordable = Integer.MAX_VALUE;
 
     /** @param opensLightly whether the first episodes need less processor time than later ones */
     JobLimit(int least, int most, boolean opensLightly) {
@@ -38,6 +43,26 @@ final class JobLimit {
         this.least = least;
         this.most = most;
         this.allowed = least;
+    }
+
+    /**
+     * Learns how many jobs can restart their clusters at once. The processors are idle while clusters wait for a timeout,
+     * so their utilization does not show what a restart will need. Further jobs, up to one for each core, are admitted only
+     * if there is work for them that keeps the nodes up.
+     *
+     * @param profile a store that takes longer to miss a node also bears a longer delay
+     */
+    synchronized void learnRestart(int cores, StoreProfile profile, boolean hasLightWork) {
+        cpuMillisOfAStart = Math.max(cpuMillisOfAStart, profile.startCpu());
+        long available = cores * Math.max(Millis.SIMULTANEOUS_RESTARTS, profile.failover());
+        restarting = (int) Math.max(1, available / cpuMillisOfAStart);
+        affordable = Math.max(least, Math.max(restarting, hasLightWork ? cores : 1));
+        allowed = Math.min(allowed, affordable);
+    }
+
+    /** Returns whether the job with this index, from 0, may run episodes that restart many nodes. */
+    synchronized boolean mayRestart(int job) {
+        return job < restarting;
     }
 
     /**
@@ -60,7 +85,7 @@ final class JobLimit {
         } else if (room > 0 && (allowed < machine.cores() || !opensLightly || steadySeconds >= 2 * MEAN_SECONDS)) {
             long inMemory = machine.freeBytes() / (MEMORY_MARGIN * bytesOfAJob);
             long fitting = Math.min((long) Math.ceil(room / utilizationOfAJob), inMemory);
-            int wanted = allowed + (int) Math.min(allowed, fitting);
+            int wanted = Math.min(affordable, allowed + (int) Math.min(allowed, fitting));
             allowed = Math.max(least, Math.min(wanted, Math.min(most, MOST_JOBS_OF_A_CORE * machine.cores())));
         }
         return allowed;

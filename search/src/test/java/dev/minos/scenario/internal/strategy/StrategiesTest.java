@@ -9,16 +9,19 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Observation;
+import dev.minos.scenario.internal.generate.Observation.Failover;
+import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.SearchParameters;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
@@ -55,6 +58,8 @@ final class StrategiesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final StoreProfile LIGHT = StoreProfile.assumed(400, 400, 1_000);
     private static final StoreProfile HEAVY = StoreProfile.assumed(1_000, 1_200, 1_000);
+    private static final StoreProfile COSTLY_CHECK =
+            LIGHT.after(new Observation(0, 8_000, 0, Failover.UNSEEN, Pace.CHAIN_SUITED, false));
     private static final ClusterSettings DISKS =
             new ClusterSettings(3, Map.of("snapshot-every", "20"), Set.of(Need.DISK));
     private static final RunEvents.Event TAKEN = new RunEvents.Event("snapshot", "n2", "taking a snapshot", 0, 1);
@@ -73,7 +78,9 @@ final class StrategiesTest {
                 new RunEvents(List.of(events), strikes, Set.of()),
                 new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                 SECOND,
-                true);
+                true,
+                Conclusion.EXPECTED,
+                List.of());
     }
 
     /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
@@ -129,12 +136,17 @@ final class StrategiesTest {
     @Test
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
         assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
-        // Only the first lag of a heavy store has a raised share.
         Lag heavy = new Lag();
-        assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
-        assertEquals(List.of(6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(1200, 6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
+    }
+
+    @Test
+    void aFollowerThatHasLaggedCatchesUpOverASlowLink() {
+        assertEquals(
+                List.of("isolate follower-1", "throttle all>follower-1 60000B/s"),
+                faults(untried(new Lag(), DISKS, LIGHT).get(0)));
     }
 
     @Test
@@ -291,15 +303,29 @@ final class StrategiesTest {
     }
 
     @Test
+    void everyEpisodeOfChainsWaitsForTheStoreToServeUnderAFault() {
+        for (int number = 0; number < 30; number++) {
+            ClusterSettings cluster = new ClusterSettings(number % 2 == 0 ? 3 : 5, Map.of(), Set.of());
+            Plan plan = generator
+                    .draw(number, cluster, HEAVY, new Chains()::draw)
+                    .scenario()
+                    .plan();
+            assertTrue(plan.steps().stream().anyMatch(step -> step.until() != null), plan.lines()::toString);
+        }
+    }
+
+    @Test
     void aCostlyFinalCheckIsSharedByMoreFaults() {
-        StoreProfile costly = LIGHT.after(Map.of(Measure.CHECK, 8_000L));
+
         ClusterSettings plain = ClusterSettings.plain(ALL);
         for (Strategy strategy : List.of(new Combinations(), new Chains())) {
             int few = 0;
             int many = 0;
             for (int draw = 0; draw < 30; draw++) {
                 few += strategy.draw(generator.context(plain, LIGHT)).steps().size();
-                many += strategy.draw(generator.context(plain, costly)).steps().size();
+                many += strategy.draw(generator.context(plain, COSTLY_CHECK))
+                        .steps()
+                        .size();
             }
             assertTrue(many > 2 * few, strategy + ": " + many + " and " + few);
         }
@@ -307,7 +333,7 @@ final class StrategiesTest {
 
     @Test
     void noRoundIsAddedAfterHarmThatOnlyTheFinalCheckShows() {
-        DrawContext context = generator.context(DISKS, LIGHT.after(Map.of(Measure.CHECK, 8_000L)));
+        DrawContext context = generator.context(DISKS, COSTLY_CHECK);
         for (String fault : List.of("isolate n1", "disk-full n1", "stop n1", "wipe n1", "flip-bit n1")) {
             assertEquals(
                     fault.startsWith("isolate"),
