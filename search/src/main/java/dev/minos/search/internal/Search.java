@@ -411,9 +411,7 @@ public final class Search {
         RunEvents events = finished.events();
 
         String gap = episodes.ended(job.use, finished);
-        if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
-            gap = "None of its faults took effect.";
-        }
+
         Entry.Time time =
                 new Entry.Time(events.strikes().size(), phases, elapsed().toMillis());
         recordScope();

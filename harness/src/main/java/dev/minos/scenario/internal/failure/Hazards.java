@@ -63,7 +63,8 @@ public record Hazards(Promises promises, int nodes) {
     /** All that its faults risk beyond the promises. */
     public Set<Hazard> of(Scenario scenario) {
         Set<Hazard> all = EnumSet.noneOf(Hazard.class);
-        scenario.faults().forEach(within(scenario, all::add)::test);
+        List<Fault> unused =
+                scenario.faults().stream().filter(within(scenario, all::add)).toList();
         return all;
     }
 

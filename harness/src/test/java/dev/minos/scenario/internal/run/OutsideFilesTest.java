@@ -46,7 +46,7 @@ final class OutsideFilesTest {
                                     new OutsideFile("n1", linked.toString(), true)),
                     found.stream()
                             .filter(file -> !file.name().startsWith("/")
-                                    || file.name().startsWith(home.getParent().toString()))
+                                    || file.name().startsWith(home.resolveSibling("").toString()))
                             .toList());
         } finally {
             node.destroyForcibly();

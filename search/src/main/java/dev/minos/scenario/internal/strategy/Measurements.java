@@ -27,6 +27,9 @@ public final class Measurements {
     /** A new leader may be seen so much later than it serves. */
     private static final long STATUS_LAG = 1_000;
 
+    /** The reasons that a longer episode would remove. A mode that is undecided or read no write has none, and counts too. */
+    private static final Set<Clause.Kind> LACK_OF_TIME = Set.of(Clause.Kind.TOO_FEW_READS, Clause.Kind.TOO_SHORT);
+
     private Measurements() {}
 
     /** Measures a cluster that has just started, before it gets requests. */
@@ -99,9 +102,7 @@ public final class Measurements {
             // The warm-up waits for writes, so the clients' timeout was too short, and not the episode.
             return Pace.TOO_FEW_WRITES;
         }
-        boolean wasShort = result.cause() == Cause.INCONCLUSIVE
-                && !gaps.contains(Clause.Kind.FAULT_NOT_VERIFIED)
-                && !gaps.contains(Clause.Kind.IDLE_DURING_FAULTS);
+        boolean wasShort = result.cause() == Cause.INCONCLUSIVE && LACK_OF_TIME.containsAll(gaps);
         return wasShort ? Pace.TOO_LITTLE_TRAFFIC : Pace.TRAFFIC_SUITED;
     }
 

@@ -53,8 +53,9 @@ public record EpisodeResult(
                                 (EpisodeResult one) -> one.failures().stream().anyMatch(isNew))
                         .thenComparing(one -> one.symptoms.stream().anyMatch(FailureKind::isWrongData))
                         .thenComparing(EpisodeResult::hasFailed)
-                        .thenComparing(one ->
-                                Suspects.isSuspect(one.result.observations().untestedReasons()))
+                        .thenComparing(one -> Suspects.suspicion(
+                                        one.result.observations().untestedReasons())
+                                .isPresent())
                         .thenComparing(one -> hasPassed(one.result))
                         // A replay has only this workload, and large values may be why the store failed for all.
                         .thenComparing(one -> hasPassed(one.result) ? 0 : largestValue(one.result)));

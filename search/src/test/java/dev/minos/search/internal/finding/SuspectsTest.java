@@ -26,11 +26,18 @@ final class SuspectsTest {
     }
 
     @Test
-    void theFirstClustersThatDidNotRecoverUnderLoadAreKeptWithTheirCommand() throws IOException {
-        assertFalse(keeps(Clause.Kind.STALL, 0));
+    void theFirstEpisodesOfEachUnjudgedFailureAreKeptWithTheirCommand() throws IOException {
+        assertFalse(keeps(Clause.Kind.TOO_FEW_READS, 0));
         for (int number = 1; number <= 4; number++) {
             assertEquals(number <= 3, keeps(Clause.Kind.NO_RECOVERY, number));
         }
+        assertTrue(keeps(Clause.Kind.DIVERGED, 5));
+        assertTrue(keeps(Clause.Kind.STALL, 6));
+        assertEquals(
+                "  episode-5 has no verdict, and is kept: excused.",
+                suspects.lines().get(6));
+        assertTrue(
+                suspects.lines().get(10).startsWith("  Of 4 episodes without a verdict for the reason 'no-recovery'"));
         String command = suspects.lines().get(1);
         assertTrue(command.contains("minos run") && command.contains("episode-1/scenario.yaml"), command);
     }

@@ -12,6 +12,7 @@ import dev.minos.kv.raft.internal.storage.MembersCopy;
 import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
 import dev.minos.kv.raft.internal.storage.VoteFile;
+import dev.minos.kv.raft.internal.transport.Committed;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.Position;
@@ -25,7 +26,6 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -69,7 +69,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private static final Logger log = LoggerFactory.getLogger(KvStateMachine.class);
 
     private final ClientId proposer;
-    private final AtomicReference<Position> committed;
+    private final Committed committed;
     private final Runnable elected;
     private final LiveStore store;
     private final SnapshotDirectory snapshots = new SnapshotDirectory();
@@ -135,7 +135,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             Path home = storage.getStorageDir().getRoot().toPath();
             liveDirectory = home.resolve("live");
             mark = AppliedMark.open(home);
-            committed.set(mark.certainAtStart());
+            committed.advance(mark.certainAtStart());
             VoteFile.install(storage, fatal);
             membersCopy =
                     MembersCopy.open(storage.getStorageDir().getCurrentDir().toPath());
@@ -192,9 +192,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     /** Noted before anybody is told that it is applied, and so before it is acknowledged. */
     private void advance(Position position) {
         Objects.requireNonNull(mark, "initialised before use").advance(position);
-        if (position.index() > committed.get().index()) {
-            committed.set(position);
-        }
+        committed.advance(position);
         hasQuota = store.current().quotaBytes() > 0;
         applied.advance(position.index());
     }

@@ -8,7 +8,6 @@ import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.Transfers;
-import dev.minos.kv.store.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -95,7 +94,6 @@ public final class Observers {
      * @param turn see {@link SerializingInterceptor}
      * @param silentTerm in which this leader sends no more entries or heartbeats, so that the others replace it
      * @param proposer proposes this process' commands: see {@link Author}
-     * @param applied the newest position that is known to be committed, also from before the last start
      * @param heardNanos when a leader's entries or heartbeat last arrived; null if none have
      */
     public record Group(
@@ -108,7 +106,7 @@ public final class Observers {
             Backlog backlog,
             AtomicLong silentTerm,
             ClientId proposer,
-            AtomicReference<Position> applied,
+            Committed applied,
             AtomicReference<@Nullable Long> heardNanos) {
         Group() {
             this(
@@ -121,7 +119,7 @@ public final class Observers {
                     new Backlog(),
                     new AtomicLong(-1),
                     ClientId.randomId(),
-                    new AtomicReference<>(Position.START),
+                    new Committed(),
                     new AtomicReference<@Nullable Long>());
         }
     }

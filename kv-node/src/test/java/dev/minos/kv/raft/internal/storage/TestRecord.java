@@ -1,18 +1,19 @@
 package dev.minos.kv.raft.internal.storage;
 
+import org.jspecify.annotations.Nullable;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import java.util.UUID;
 
 /** The record of a node, whose fields a test sets. */
 final class TestRecord implements ClusterRecord {
-    UUID cluster;
-    String backup;
+    @Nullable UUID cluster;
+    @Nullable String backup;
     long restoreIndex;
     boolean hasGroups;
     boolean wasUp;
 
     @Override
-    public UUID cluster() {
+    public @Nullable UUID cluster() {
         return cluster;
     }
 
@@ -30,7 +31,7 @@ final class TestRecord implements ClusterRecord {
     public void endFounding() {}
 
     @Override
-    public String backup() {
+    public @Nullable String backup() {
         return backup;
     }
 

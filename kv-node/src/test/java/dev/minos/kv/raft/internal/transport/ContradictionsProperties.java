@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.transport;
 
+import org.jspecify.annotations.Nullable;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -124,7 +125,7 @@ final class ContradictionsProperties {
                 });
     }
 
-    private static LogEntryProto find(List<LogEntryProto> entries, long index) {
+    private static @Nullable LogEntryProto find(List<LogEntryProto> entries, long index) {
         return entries.stream()
                 .filter(entry -> entry.getIndex() == index)
                 .findFirst()
