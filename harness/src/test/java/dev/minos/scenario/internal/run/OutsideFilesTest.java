@@ -46,7 +46,8 @@ final class OutsideFilesTest {
                                     new OutsideFile("n1", linked.toString(), true)),
                     found.stream()
                             .filter(file -> !file.name().startsWith("/")
-                                    || file.name().startsWith(home.resolveSibling("").toString()))
+                                    || file.name()
+                                            .startsWith(home.resolveSibling("").toString()))
                             .toList());
         } finally {
             node.destroyForcibly();

@@ -49,7 +49,8 @@ final class GroupCreationTest {
     }
 
     private void assertRefused(String reason) {
-        String message = String.valueOf( assertThrows(IOException.class, () -> start("n1")).getMessage());
+        String message = String.valueOf(
+                assertThrows(IOException.class, () -> start("n1")).getMessage());
         assertTrue(message.contains(reason), message);
     }
 

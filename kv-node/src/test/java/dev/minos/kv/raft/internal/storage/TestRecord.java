@@ -1,13 +1,17 @@
 package dev.minos.kv.raft.internal.storage;
 
-import org.jspecify.annotations.Nullable;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The record of a node, whose fields a test sets. */
 final class TestRecord implements ClusterRecord {
-    @Nullable UUID cluster;
-    @Nullable String backup;
+    @Nullable
+    UUID cluster;
+
+    @Nullable
+    String backup;
+
     long restoreIndex;
     boolean hasGroups;
     boolean wasUp;

@@ -1,6 +1,5 @@
 package dev.minos.kv.raft.internal.transport;
 
-import org.jspecify.annotations.Nullable;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -19,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
 
 /** Compares {@link Contradictions} with a comparison of two whole logs. A log is the list of its entries' authors. */
 final class ContradictionsProperties {
