@@ -66,6 +66,7 @@ final class ArchitectureTest {
             "fault.internal.support",
             // Counterexamples have the same words wherever they are shown.
             "checker.internal.text.Phrases",
+            "checker.internal.text.Excerpts",
             "checker.internal.explain.OperationPicture",
             "checker.internal.explain.CitedSteps",
             // The trials of hints need no counterexample.
