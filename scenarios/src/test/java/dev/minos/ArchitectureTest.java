@@ -124,6 +124,9 @@ final class ArchitectureTest {
             "scenario.internal.file.ScenarioReader",
             // Searching and shrinking run their episodes on a warm cluster.
             "scenario.internal.reuse",
+            // The search ends the faults of an episode whose store has stalled.
+            "scenario.internal.client.RunState",
+            "scenario.internal.client.WriteGaps",
             // The search varies keys and values, and fitting keeps them within a store's limits.
             "scenario.internal.data",
             // The search draws from the ranges that the parser declares.

@@ -61,7 +61,6 @@ public final class Scope {
 
     /** A search can do without these. It needs the others to measure the store, and to give every cluster an episode. */
     public static final List<String> OPTIONAL_STRATEGIES = List.of(
-            "bystander",
             "chains",
             "contention",
             "crash-points",

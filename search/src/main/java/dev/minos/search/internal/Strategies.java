@@ -6,7 +6,6 @@ import dev.minos.scenario.internal.generate.Pairs;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.replication.Replication;
 import dev.minos.scenario.internal.strategy.Bursts;
-import dev.minos.scenario.internal.strategy.Bystander;
 import dev.minos.scenario.internal.strategy.Chains;
 import dev.minos.scenario.internal.strategy.Combinations;
 import dev.minos.scenario.internal.strategy.Contention;
@@ -56,7 +55,6 @@ final class Strategies {
                         new SingleFaults(),
                         new Operations(scope.crashRules().operations()),
                         new Lag(),
-                        new Bystander(),
                         new Chains(),
                         sweep,
                         crashPoints,

@@ -92,7 +92,7 @@ public final class Pairs {
         boolean variesClients = !owesCrashPoint
                 && new ClientChoices(context, draft).isFree()
                 && (draft.steps().isEmpty() || !choices.either("usual clients", Decay.CLEAR));
-        boolean needsAllTime = traffic.saturates() || traffic == TrafficProfile.TRICKLING || variesClients;
+        boolean needsAllTime = traffic.saturates() || variesClients;
         if (needsAllTime || (!isDue && !choices.either("together in " + traffic, rarity))) {
             // The others write too slowly.
             List<Kind> fit = Choices.preferring(kinds, kind -> kind == Kind.REGISTERS || !draft.waitsForManyWrites());
@@ -140,7 +140,7 @@ public final class Pairs {
 
     private static double weight(Kind kind, TrafficProfile traffic) {
         return switch (kind) {
-            case REGISTERS -> traffic == TrafficProfile.TRICKLING ? 6 : 1;
+            case REGISTERS -> 1;
             case TRANSACTIONS -> traffic.saturates() ? 6 : traffic == TrafficProfile.SPREAD ? 0.5 : 1;
             case OTHER -> traffic == TrafficProfile.USUAL ? 0.4 : 0.1;
         };

@@ -34,7 +34,6 @@ public interface SearchParameters {
         /** Its share during the opening grows with the time of a start, up to this. */
         double MOST_REPLICATION = 8;
 
-        double BYSTANDER_UNTRIED = 0.05;
         double CHAINS = 1.3;
         double CHAINS_WITHOUT_LEADER = 0.25;
 

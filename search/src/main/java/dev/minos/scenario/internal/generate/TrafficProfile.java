@@ -28,8 +28,6 @@ public enum TrafficProfile {
     LASTING(0.7),
     /** The same in every episode, so that the disk calls recur: one writer at each node, which writes each key once. */
     TOUR(1),
-    /** So few requests that a node which was away for long still gets them from a log. */
-    TRICKLING(0.08),
     /** Requests for the same keys arrive together, for a moment. */
     BURST(3),
     /** The same for long enough to meet a rare race. */
@@ -74,7 +72,7 @@ public enum TrafficProfile {
                 case BURST -> ofRegisters ? new Range(key, 2, 2, 2) : new Range(key, 4, 4, 4);
                 case DENSE -> new Range(key, range.least(), 4, 12);
                 case SPREAD -> ofRegisters ? new Range(key, 4, 24, 60) : new Range(key, 4, 8, 24);
-                case FILLING, LASTING, TRICKLING -> ofRegisters ? new Range(key, 30, 200, 300) : range;
+                case FILLING, LASTING -> ofRegisters ? new Range(key, 30, 200, 300) : range;
                 default -> range;
             };
         }
@@ -140,7 +138,6 @@ public enum TrafficProfile {
                         new ClientGroup(nodes, 100 / nodes, writes),
                         new ClientGroup(nodes, 50 / nodes, reads),
                         new ClientGroup(nodes, 15, weak.mix()));
-            case TRICKLING -> List.of(new ClientGroup(nodes, 3, writes), new ClientGroup(nodes, 2, reads), weak);
             // In closed loops, since clients with a rate rarely meet.
             case BURST, DENSE ->
                 List.of(

@@ -187,7 +187,8 @@ final class Scripts {
 
     /** The store need not serve under this fault, so it lasts for a time in which a failover could end. */
     private Plan.Step throughFailover(String fault) {
-        return begin().inject(Fault.parse(fault), choices.between((double) context.failover(), 2.0 * context.failover()));
+        return begin().inject(
+                        Fault.parse(fault), choices.between((double) context.failover(), 2.0 * context.failover()));
     }
 
     private String removal(String nodes) {

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.strategy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,6 +27,7 @@ import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
+import dev.minos.scenario.internal.replication.Replication;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.internal.spi.Promises;
@@ -121,7 +121,7 @@ final class StrategiesTest {
             Generator seeded = new Generator(ALL, seed);
             ClusterSettings cluster = new ClusterSettings(5, options, Set.of(Need.DISK));
             Set<Boolean> onLinks = new HashSet<>();
-            for (Strategy strategy : List.of(new Combinations(), new Outages(), new Bystander(), new Chains())) {
+            for (Strategy strategy : List.of(new Combinations(), new Outages(), new Replication(), new Chains())) {
                 for (int number = 0; number < 40; number++) {
                     Generator.Episode drawn = seeded.draw(number, cluster, LIGHT, strategy::draw);
                     if (drawn.parts().get(0).valueBytes() > 0) {
@@ -228,24 +228,6 @@ final class StrategiesTest {
             }
             assertEquals(List.of(0L, 1L, 2L, 3L, 0L), fsyncs);
         }
-    }
-
-    @Test
-    void aBystanderOutlastsThreeLeadersOfFiveNodesThatKeepTheirLogs() {
-        Bystander bystander = new Bystander();
-        assertEquals(List.of(), untried(bystander, ClusterSettings.plain(ALL), HEAVY));
-        assertEquals(List.of(), untried(bystander, new ClusterSettings(5, Map.of(), Set.of(Need.PACKETS)), HEAVY));
-
-        List<Scenario> all = untried(
-                bystander,
-                generator.cluster(1, 0, HEAVY, bystander.requirements(generator.context(DISKS, HEAVY))),
-                HEAVY);
-
-        assertEquals(1, all.size());
-        assertFalse(all.get(0).nodeOptions().containsKey("snapshot-every"));
-        assertEquals(List.of("isolate follower-1", "isolate it", "isolate it", "isolate it"), faults(all.get(0)));
-        List<Plan.Step> steps = all.get(0).plan().steps();
-        assertTrue(steps.get(0).hold().compareTo(steps.get(1).hold().multipliedBy(4)) > 0);
     }
 
     @Test
