@@ -5,8 +5,9 @@ nodes: 3
 node-options:
   # The read path of Apache Ratis 3.3.0, which has a bug, in place of the nodes' own.
   consistent-reads: ratis
-  # The upper bound makes an isolated leader slow to step down, while a follower can start an election at the lower one.
+  # An isolated leader serves until its lease ends. A follower can start an election long before that.
   election-timeout: 500ms..4s
+  leader-lease: 6s
 workload:
   keys: 2
   timeout: 1s
@@ -17,6 +18,6 @@ workload:
 time: 90s
 until: consistent
 schedule:
-  - {fault: isolate leader, for: 9s, reach: failover}
+  - {fault: isolate leader, for: 10s, reach: failover}
   - {wait: 2s}
 expect: {consistent: linearizable}
