@@ -69,6 +69,12 @@ public final class Lag implements Strategy {
         return !mayWork ? 0 : hasUntried ? early : Share.LAG;
     }
 
+    /** A lag that was too short has tested no snapshot, so the longer one follows at once where writes are cheap. */
+    @Override
+    public boolean isUrgent(DrawContext context, int episodesOfCluster) {
+        return hasBegun && !isEnough && !context.profile().isHeavy();
+    }
+
     private static boolean canCrash(DrawContext context) {
         return !context.faults(FaultKind.SLOW_FSYNC).isEmpty()
                 && !context.faults(FaultKind.KILL).isEmpty();

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.strategy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -141,6 +142,17 @@ final class StrategiesTest {
         assertEquals(List.of(1200, 6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
+    }
+
+    @Test
+    void aLongerLagGoesFirstUntilASnapshotHasBeenReceived() {
+        Lag lag = new Lag();
+        DrawContext context = generator.context(DISKS, LIGHT);
+        assertFalse(lag.isUrgent(context, 1));
+        lag.ended(outcome(generator.draw(1, DISKS, LIGHT, lag::draw).scenario(), TAKEN));
+        assertTrue(lag.isUrgent(context, 1));
+        lag.ended(outcome(generator.draw(2, DISKS, LIGHT, lag::draw).scenario(), receipt("n2")));
+        assertFalse(lag.isUrgent(context, 1));
     }
 
     @Test
