@@ -66,6 +66,7 @@ final class ArchitectureTest {
             "fault.internal.support",
             // Counterexamples have the same words wherever they are shown.
             "checker.internal.text.Phrases",
+            "checker.internal.text.Excerpts",
             "checker.internal.explain.OperationPicture",
             "checker.internal.explain.CitedSteps",
             // The trials of hints need no counterexample.
@@ -105,7 +106,7 @@ final class ArchitectureTest {
             "scenario.internal.status",
             // How a run failed, and what its store promises to survive.
             "scenario.internal.failure",
-            "scenario.internal.verdict.TracedClause",
+            "scenario.internal.verdict.Note",
             // Reproducing and shrinking, for the commands.
             "scenario.internal.shrink",
             // The search has no public API, and its page looks like a report.
@@ -113,6 +114,7 @@ final class ArchitectureTest {
             "search.internal.finding",
             "scenario.internal.strategy",
             "scenario.internal.generate",
+            "scenario.internal.sweep",
             "report.internal.html",
             "scenario.internal.output.JUnitXml",
             // "Did you mean"
@@ -123,6 +125,9 @@ final class ArchitectureTest {
             "scenario.internal.file.ScenarioReader",
             // Searching and shrinking run their episodes on a warm cluster.
             "scenario.internal.reuse",
+            // The search ends the faults of an episode whose store has stalled.
+            "scenario.internal.client.RunState",
+            "scenario.internal.client.WriteGaps",
             // The search varies keys and values, and fitting keeps them within a store's limits.
             "scenario.internal.data",
             // The search draws from the ranges that the parser declares.
@@ -261,6 +266,23 @@ final class ArchitectureTest {
             }
         }
         rule.check(CLASSES);
+    }
+
+    @Test
+    void onlyTheRunPolicyAsksWhatKindOfRunItIs() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(Stream.of("rule", "verdict", "finals", "run", "client", "result")
+                        .map(name -> "dev.minos.scenario.internal." + name)
+                        .toArray(String[]::new))
+                .and()
+                .doNotHaveSimpleName("RunPolicy")
+                .should()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "tells the kind of run",
+                        call -> Set.of("Scenario.generated", "RunPolicy.generated", "RunPolicy.drawn", "Setup.drawn")
+                                .contains(call.getTargetOwner().getSimpleName() + "." + call.getName())))
+                .check(CLASSES);
     }
 
     @Test

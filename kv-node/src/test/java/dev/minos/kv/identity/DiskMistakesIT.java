@@ -12,6 +12,7 @@ import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ final class DiskMistakesIT {
             cluster.launch("n1");
             assertEquals(
                     "{\"k\":\"acknowledged\"}", cluster.read("n2", "/key/k").body());
-            assertQuarantined(cluster, "n3", "another disk has replaced this one as n3");
+            assertQuarantined(cluster, "n3", "knows another disk as n3");
         }
     }
 
@@ -192,6 +193,58 @@ final class DiskMistakesIT {
 
     @Test
     @TakesLong
+    void aFounderThatReturnsFromBeforeTheFirstJoinStops() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.put("before", "1");
+            saveImage(cluster, "n1");
+            cluster.join("n2", "n1");
+            cluster.awaitJoined("n2");
+            cluster.join("n3", "n1");
+            cluster.awaitJoined("n3");
+            cluster.put("after", "1");
+            cluster.stop(cluster.ids());
+            putBack(cluster, "n1", image("n1"));
+            cluster.launchAlone("n1");
+            cluster.read("n1", "/key/before");
+
+            cluster.join("n2", "n1");
+            cluster.join("n3", "n1");
+            assertQuarantined(cluster, "n1", "contradicts");
+            assertEquals("{\"after\":\"1\"}", cluster.read("n2", "/key/after").body());
+        }
+    }
+
+    @Test
+    @TakesLong
+    void copiesOfFormerMembersDoNotStopAClusterThatHasShrunkToOne() throws Exception {
+        try (TestCluster cluster =
+                TestCluster.prepare(directory, 3).withProcesses("n1").start()) {
+            cluster.put("before", "1");
+            List<String> former = List.of("n2", "n3");
+            cluster.makeLeader("n1");
+            for (String id : former) {
+                cluster.awaitStale(id, "before", "1");
+                saveImage(cluster, id);
+            }
+            for (String id : former) {
+                cluster.change("/remove", "{\"id\":\"" + id + "\"}");
+                cluster.stop(id);
+            }
+            for (String id : former) {
+                putBack(cluster, id, image(id));
+                cluster.launch(id);
+            }
+            cluster.await("the call", NOTICED, () -> cluster.log("n1").contains("contradicts"));
+            // Their first heartbeats contradict nothing yet, and may cause an election.
+            cluster.await(
+                    "n1 to lead",
+                    () -> cluster.send("n1", "PUT", "/key/after", "1").statusCode() == 200);
+            assertFalse(Files.exists(cluster.data("n1").resolve("quarantine")));
+        }
+    }
+
+    @Test
+    @TakesLong
     void aStrayCallerDoesNotStopAnEstablishedNode() throws Exception {
         try (TestCluster established = TestCluster.embedded(Files.createDirectory(directory.resolve("a")), 1);
                 TestCluster stray = TestCluster.embedded(Files.createDirectory(directory.resolve("b")), 2)) {
@@ -216,7 +269,15 @@ final class DiskMistakesIT {
 
     /** The cluster is idle, so a copy of a running node's files is as good as an image. */
     private void saveImage(TestCluster cluster, String id) throws IOException {
-        DataFiles.copy(cluster.data(id), image(id));
+        cluster.await("a copy during which no file was replaced", () -> {
+            try {
+                DataFiles.copy(cluster.data(id), image(id));
+                return true;
+            } catch (NoSuchFileException replaced) {
+                DataFiles.delete(image(id));
+                return false;
+            }
+        });
     }
 
     private static void putBack(TestCluster cluster, String id, Path saved) throws IOException {

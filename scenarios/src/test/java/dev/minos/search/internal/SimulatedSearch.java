@@ -4,12 +4,11 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Trees;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.CoverageProperties.Ran;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /** A search of a simulated store, in one job, that runs only as far as its callers ask. It belongs to one thread. */
@@ -52,24 +50,28 @@ final class SimulatedSearch {
 
     private Ran runNext(Path directory) throws IOException {
         PlannedEpisode next = episodes.next(ran.size() + 1L, use);
-        boolean hasDisks = Objects.requireNonNull(use.settings).needs().contains(Need.DISK);
+        List<RunResult> results = run(store, next, use, directory);
+        record(episodes, use, next, results);
+        return new Ran(next, results.get(0).took().toMillis());
+    }
+
+    static List<RunResult> run(SimulatedStore store, PlannedEpisode next, ClusterUse use, Path directory)
+            throws IOException {
+        boolean hasDisks = use.settings != null && use.settings.needs().contains(Need.DISK);
         List<RunResult> results = new ArrayList<>();
         for (Scenario part : next.parts()) {
             results.add(store.run(part, hasDisks, use.episodes == 0, directory));
         }
-        RunResult result = results.get(0);
-        RunEvents events = RunEvents.read(directory);
-        String gap = episodes.ended(use, next, result, events, CrashRecord.read(directory), 1_000);
-        episodes.judged(next.drawn().draft(), CrashRecord.read(directory), result.conclusion());
-        episodes.recorded(EpisodeResult.of(next, results, any -> true)
-                .entry(
-                        episodes.profile(),
-                        events,
-                        CrashRecord.read(directory),
-                        gap,
-                        List.of(),
-                        List.of(),
-                        new Entry.Time(0, Map.of(), 0)));
-        return new Ran(next, result.took().toMillis());
+        return results;
+    }
+
+    /** Reports an episode as {@link Search} does, and returns what that adds to the journal. */
+    static List<Entry> record(Episodes episodes, ClusterUse use, PlannedEpisode next, List<RunResult> results)
+            throws IOException {
+        EpisodeResult judged = EpisodeResult.of(next, results, any -> true);
+        FinishedEpisode finished = FinishedEpisode.read(judged, 1_000);
+        String gap = episodes.ended(use, finished);
+        Entry.Time time = new Entry.Time(0, Map.of(), 0);
+        return episodes.recorded(judged.entry(episodes.profile(), finished, gap, List.of(), List.of(), time));
     }
 }

@@ -14,18 +14,18 @@ import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
-import dev.minos.scenario.internal.generate.StoreProfile.Measure;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
-import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
 import dev.minos.search.internal.finding.Findings;
 import dev.minos.search.internal.finding.Findings.Found;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.KnownFindings;
 import dev.minos.search.internal.finding.Replays;
 import dev.minos.search.internal.finding.SearchDirectory;
@@ -158,6 +158,7 @@ public final class Search {
         private long madeNanos;
         private final Thread thread;
         private volatile boolean isUp;
+        private volatile boolean isProbing;
         private int failuresInARow;
         private volatile @Nullable SystemUnderTest cluster;
 
@@ -183,7 +184,7 @@ public final class Search {
         public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
             // The preflight is no part of a start.
             Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
-            Map<Measure, Long> start = madeNanos == 0 ? null : Measurements.start(system.cluster(), took);
+            StoreProfile.Start start = madeNanos == 0 ? null : Measurements.start(system.cluster(), took);
             super.whenStarted(system, stopped);
             hasStarted = true;
             isUp = true;
@@ -196,10 +197,19 @@ public final class Search {
 
         /** A store may refuse all work after an I/O error, so the plan then goes on to its restart. */
         private boolean mustHeal(PlannedEpisode episode, Duration time) {
-            boolean mustEnd = episode.author() != null && (left().isNegative() || index >= limit.allowed());
+            boolean mustEnd = !episode.isRepeat() && (left().isNegative() || index >= limit.allowed());
             SystemUnderTest running = cluster;
-            return time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0
+            boolean hasStalled = warm.running()
+                    .filter(state -> episode.hasStalled(state.writeGaps().current()))
+                    .isPresent();
+            return (hasStalled || time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0)
                     && (running == null || !Measurements.hasMetError(running.cluster()));
+        }
+
+        private void reportFailover() {
+            warm.running()
+                    .filter(state -> isProbing && state.clientsShallStop())
+                    .ifPresent(state -> episodes.probed(state.writeGaps().longest()));
         }
 
         private void run() {
@@ -223,9 +233,8 @@ public final class Search {
                     throw new InterruptedException();
                 }
                 jobs.removeIf(job -> !job.thread.isAlive());
-                int allowed = limit.learn(MachineUse.sample(), Math.max(1, jobs.size()), (int)
-                        jobs.stream().filter(job -> job.isUp).count());
-                admit(hasStarted ? allowed : 1);
+                jobs.forEach(Job::reportFailover);
+                admit(allowedJobs());
             }
         } catch (InterruptedException | RuntimeException e) {
             interrupt();
@@ -236,6 +245,16 @@ public final class Search {
             }
         }
         rethrow(failure.get());
+    }
+
+    private int allowedJobs() {
+        MachineUse machine = MachineUse.sample();
+        StoreProfile profile = episodes.profile();
+        limit.learnRestart(machine.cores(), profile, episodes.hasLightWork());
+        int started = (int) jobs.stream().filter(job -> job.isUp).count();
+        int allowed = limit.learn(machine, Math.max(1, jobs.size()), started);
+        boolean waits = episodes.awaitsFailover() && elapsed().toMillis() < profile.start() + Millis.WAIT_FOR_FAILOVER;
+        return hasStarted && !waits ? allowed : 1;
     }
 
     private static void rethrow(@Nullable Throwable cause) throws IOException {
@@ -266,7 +285,7 @@ public final class Search {
     }
 
     private synchronized long nextNumber() {
-        listener.progress(directory.own(), episodes.sweepProgress());
+        listener.progress(directory.own(), episodes.progress());
         return ++lastNumber;
     }
 
@@ -283,9 +302,11 @@ public final class Search {
     }
 
     private void episode(Job job) throws IOException, InterruptedException {
+        job.use.isLight = !limit.mayRestart(job.index);
+        job.use.jobs = jobs.size();
         PlannedEpisode next = episodes.next(nextNumber(), job.use);
-        if (job.use.sweeps && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
-            // The data of other episodes would change the calls.
+        if (job.use.owner != null && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
+            // The data of other episodes would disturb its owner.
             job.warm.discard();
         }
         // Large values may overwhelm a store whose timeouts the search has shortened, so that is a last resort.
@@ -304,7 +325,7 @@ public final class Search {
         if ((isBulky && episodes.isRestartCheap())
                 || (probesValues
                         && (job.use.timeout > 0
-                                || (job.use.sweeps && episodes.profile().start() < Millis.USUAL_RECOVERY)))) {
+                                || (job.use.owner != null && episodes.profile().start() < Millis.USUAL_RECOVERY)))) {
             job.warm.discard();
         }
     }
@@ -324,6 +345,7 @@ public final class Search {
         Trees.remove(run);
         List<RunResult> results;
         try {
+            job.isProbing = next.isProbe();
             job.warm.limit(time -> job.mustHeal(next, time));
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
@@ -335,7 +357,7 @@ public final class Search {
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
         boolean hasPassed = results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
-        if (hasPassed && job.use.sweeps && scope.padsValues() && !knowsValues.get()) {
+        if (hasPassed && job.use.owner != null && scope.padsValues() && !knowsValues.get()) {
             // The probe of the values follows, but another job may end its recording first.
             episodes.awaitValues();
         }
@@ -381,31 +403,30 @@ public final class Search {
             return List.of();
         }
         Path run = result.directory();
-        RunEvents events = RunEvents.read(run);
-        CrashRecord crashes = CrashRecord.read(run);
+
         // The first phase is the start of the cluster.
         Map<String, Long> phases = job.warm.phaseMillis();
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
-        String gap = episodes.ended(job.use, next, result, events, crashes, checkMillis);
-        if (events.strikes().isEmpty() && next.fitted().breaks() && gap == null) {
-            gap = "None of its faults took effect.";
-        }
+        FinishedEpisode finished = FinishedEpisode.read(judged, checkMillis);
+        RunEvents events = finished.events();
+
+        String gap = episodes.ended(job.use, finished);
+
         Entry.Time time =
                 new Entry.Time(events.strikes().size(), phases, elapsed().toMillis());
         recordScope();
         results.forEach(one -> suspects.warn(number, one, listener::line));
         Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         judged.gatherClusterFiles();
-        boolean isExcused = !judged.hasFailed() && result.conclusion() == Conclusion.VIOLATED;
-        episodes.judged(next.drawn().draft(), crashes, isExcused ? Conclusion.UNKNOWN : result.conclusion());
+
         if (!judged.hasFailed()) {
             List<String> names = regressions.retriedBy(next, events.strikes().size());
-            record(judged.entry(episodes.profile(), events, crashes, gap, List.of(), names, time));
+            record(judged.entry(episodes.profile(), finished, gap, List.of(), names, time));
             suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
             return List.of();
         }
         List<Found> found = findings.add(judged, triage, elapsed(), replays.forKnown(left()));
-        record(judged.entry(episodes.profile(), events, crashes, gap, found, List.of(), time));
+        record(judged.entry(episodes.profile(), finished, gap, found, List.of(), time));
         episodes.failed(job.use, next, !found.get(0).isNew());
         for (Found one : found) {
             if (one.isNew()) {
@@ -472,9 +493,7 @@ public final class Search {
     }
 
     private void record(Entry.Episode episode) throws IOException {
-        directory.add(Entry.of(episode));
-        episodes.recorded(episode);
-        for (Entry entry : episodes.takeSweepEntries()) {
+        for (Entry entry : episodes.recorded(episode)) {
             directory.add(entry);
         }
     }

@@ -31,6 +31,7 @@ import dev.minos.scenario.internal.strategy.Bursts;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.SingleFaults;
 import dev.minos.search.internal.finding.Entry;
+import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.SearchRecord;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
@@ -142,7 +143,7 @@ final class EpisodesTest {
         earlier.add(
                 Entry.of(new Entry.Episode(
                         1, "", 3, none, none, "", "", 0, 0, 30_000, none, none, "", 0, true, true, none, none, none,
-                        null, null, null)),
+                        null, null, null, "", none)),
                 Path.of(""));
         Scope scope = scope(THREE, FaultFamily.DELAY, FaultFamily.FAILPOINT, FaultFamily.DAMAGE);
         Episodes episodes = new Episodes(THREE, scope, 1, earlier);
@@ -183,6 +184,37 @@ final class EpisodesTest {
     }
 
     @Test
+    void theFailoverIsKnownOnceTheProbeIsHealedSoAJobThatMustKeepItsNodesUpGetsReplicationOnFiveNodes() {
+        Store store = new Store(List.of(3, 5), THREE.capabilities(), List.of());
+        Episodes episodes = new Episodes(store, scope(store), 1, new SearchRecord());
+        assertTrue(episodes.next(1, new ClusterUse()).isProbe());
+        assertTrue(episodes.next(2, new ClusterUse()).author() instanceof Bursts);
+
+        episodes.probed(Duration.ofMillis(2_345));
+
+        assertEquals(2_345, episodes.profile().failover());
+        ClusterUse light = new ClusterUse();
+        light.isLight = true;
+        for (int number = 3; number < 10; number++) {
+            PlannedEpisode next = episodes.next(number, light);
+            assertEquals("replication", next.strategy());
+            assertEquals(5, next.fitted().nodes());
+            Duration allowed = next.fitted().timing().recoverWithin();
+            assertFalse(next.hasStalled(allowed));
+            assertTrue(next.hasStalled(allowed.plusSeconds(2)));
+        }
+    }
+
+    @Test
+    void aProbeUnderWhichTheStoreNeverServedShowsNoFailover() {
+        Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
+        PlannedEpisode probe = episodes.next(1, new ClusterUse());
+        episodes.probed(Duration.ofSeconds(12));
+        assertFalse(episodes.profile().knowsFailover());
+        assertFalse(probe.hasStalled(Duration.ofHours(1)));
+    }
+
+    @Test
     void aProbeABurstAndAnEarlierFindingThatCouldNotRunBesideOthersRunLater() {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         episodes.postpone(episodes.next(1, new ClusterUse()));
@@ -217,7 +249,10 @@ final class EpisodesTest {
                 new RunConditions(null, List.of()),
                 Cause.NONE,
                 Observations.NONE);
-        assertNull(episodes.ended(use, first, result, RunEvents.read(run), CrashRecord.read(run), 0));
+        assertNull(episodes.ended(
+                use,
+                new FinishedEpisode(
+                        first, result, result.conclusion(), RunEvents.read(run), CrashRecord.read(run), List.of(), 0)));
 
         Scenario second = episodes.next(2, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));

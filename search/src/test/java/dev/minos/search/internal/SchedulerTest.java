@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
@@ -22,6 +23,11 @@ import org.junit.jupiter.api.Test;
 
 final class SchedulerTest {
     private record Fixed(double share, long millis) implements Strategy {
+        @Override
+        public String name() {
+            return "fixed";
+        }
+
         @Override
         public double share(DrawContext context) {
             return share;
@@ -57,7 +63,9 @@ final class SchedulerTest {
                             new RunEvents(List.of(), List.of(), Set.of()),
                             new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                             Duration.ofMillis(author.millis()),
-                            pass || author.equals(SHORT)),
+                            pass || author.equals(SHORT),
+                            Conclusion.EXPECTED,
+                            List.of()),
                     isOverloaded);
             all += author.millis();
             own += author.equals(LONG) ? author.millis() : 0;

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
+import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.Verdicts;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** Who is late on a machine that is too busy for anybody is not to blame, and not in order either. */
@@ -26,9 +30,9 @@ final class MachineLoadTest {
             machine.add(201, 20);
             assertEquals(4, machine.slowdown(100, 200));
             assertEquals(1, machine.slowdown(101, 149));
-            Observations found = LivenessViolation.observations(List.of(LATE), machine);
-            assertEquals(List.of(LATE.sentence()), found.storeFailures());
-            assertEquals(List.of(), found.untested());
+            Notes found = LivenessViolation.judged(List.of(LATE), machine);
+            assertEquals(List.of(LATE.sentence()), found.sentences(Effect.STORE_FAILED));
+            assertEquals(List.of(), found.sentences(Effect.UNTESTED));
         }
     }
 
@@ -49,13 +53,13 @@ final class MachineLoadTest {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
             machine.add(100, 1);
             machine.add(200, 12);
-            Observations few = Observations.of(List.of(), List.of(Clause.Kind.TOO_FEW_READS.saying("only 2 reads")));
+            Notes few = Notes.of(Effect.UNTESTED.of(Clause.Kind.TOO_FEW_READS.saying("only 2 reads")));
             assertFalse(isUnknownFromOverload(few.and(machine.during(0, 100))));
             assertTrue(isUnknownFromOverload(few.and(machine.during(100, 200))));
         }
     }
 
-    private static boolean isUnknownFromOverload(Observations seen) {
+    private static boolean isUnknownFromOverload(Notes seen) {
         return Verdicts.of(List.of(), RunRecord.NONE.with(seen)).isUnknownFromOverload();
     }
 
@@ -63,13 +67,47 @@ final class MachineLoadTest {
     void onABusyMachineItIsUnknown() {
         try (MachineLoad machine = new MachineLoad(() -> 0)) {
             machine.add(150, 12);
-            Observations found = LivenessViolation.observations(List.of(LATE), machine);
-            assertEquals(List.of(), found.storeFailures());
-            assertTrue(found.untested().get(0).endsWith("12 times slower than when idle"), found::toString);
-            assertTrue(isUnknownFromOverload(found));
+            Notes found = LivenessViolation.judged(List.of(LATE), machine);
+            assertEquals(List.of(), found.sentences(Effect.STORE_FAILED));
             assertTrue(
-                    isUnknownFromOverload(new Stalls(List.of(), found.untestedReasons(), List.of(), 0).observations()));
-            assertFalse(isUnknownFromOverload(found.and(Observations.of(List.of(LATE.reason()), List.of()))));
+                    found.sentences(Effect.UNTESTED).get(0).endsWith("12 times slower than when idle"),
+                    found::toString);
+            assertTrue(isUnknownFromOverload(found));
+            assertTrue(isUnknownFromOverload(new Stalls(List.of(), found.with(Effect.UNTESTED), List.of(), 0).notes()));
+            assertFalse(isUnknownFromOverload(found.and(Effect.STORE_FAILED.of(LATE.reason()))));
+        }
+    }
+
+    @Test
+    void aWaitMakesUpForAStandstillSoThatAMissedDeadlineCounts() {
+        AtomicLong now = new AtomicLong();
+        try (MachineLoad machine = new MachineLoad(now::get)) {
+            Duration patience = Duration.ofSeconds(30);
+            long second = Duration.ofSeconds(1).toNanos();
+            machine.add(0, 1);
+            machine.add(16 * second, 16);
+            for (int at = 17; at <= 45; at++) {
+                now.set(at * second);
+                machine.add(now.get(), 1);
+                assertEquals(at == 45, machine.isOver(Duration.ofSeconds(at), patience), "after " + at + " s");
+            }
+            Notes late = Notes.of(
+                    Effect.LATE.of(Clause.Kind.DIVERGED.saying("they differ")).about(Checks.CONVERGENCE, ""));
+            LongFunction<Notes> judged = end -> new FinalResults(
+                            late, LostWrites.NONE, List.of(Checks.CONVERGENCE), "", 0, end * second, patience)
+                    .judged(true, machine);
+            assertTrue(judged.apply(30).has(Effect.UNTESTED));
+            assertEquals(List.of("they differ"), judged.apply(45).sentences(Effect.STORE_FAILED));
+        }
+    }
+
+    @Test
+    void aWaitOnAMachineThatStaysOverloadedEndsAfterThreeTimesItsLength() {
+        try (MachineLoad machine = new MachineLoad(() -> 900)) {
+            machine.add(0, 1);
+            machine.add(900, 50);
+            assertFalse(machine.isOver(Duration.ofNanos(899), Duration.ofNanos(300)));
+            assertTrue(machine.isOver(Duration.ofNanos(900), Duration.ofNanos(300)));
         }
     }
 }

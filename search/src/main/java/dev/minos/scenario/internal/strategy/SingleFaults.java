@@ -77,11 +77,21 @@ public final class SingleFaults implements Strategy {
     }
 
     @Override
+    public String name() {
+        return "single-faults";
+    }
+
+    @Override
     public double share(DrawContext context) {
         if (untried(context).findAny().isPresent()) {
             return Share.UNTRIED_FAULTS;
         }
         return lacking(context, context.anytimeFaults()).isEmpty() ? 0 : Share.UNMET_PAIRS;
+    }
+
+    @Override
+    public boolean opens(DrawContext context) {
+        return !context.faults().isEmpty();
     }
 
     @Override

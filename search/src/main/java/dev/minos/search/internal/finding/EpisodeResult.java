@@ -13,7 +13,6 @@ import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
-import dev.minos.scenario.internal.strategy.TimeoutTrial;
 import dev.minos.scenario.internal.strategy.Upgrades;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +53,9 @@ public record EpisodeResult(
                                 (EpisodeResult one) -> one.failures().stream().anyMatch(isNew))
                         .thenComparing(one -> one.symptoms.stream().anyMatch(FailureKind::isWrongData))
                         .thenComparing(EpisodeResult::hasFailed)
-                        .thenComparing(one ->
-                                Suspects.isSuspect(one.result.observations().untestedReasons()))
+                        .thenComparing(one -> Suspects.suspicion(
+                                        one.result.observations().untestedReasons())
+                                .isPresent())
                         .thenComparing(one -> hasPassed(one.result))
                         // A replay has only this workload, and large values may be why the store failed for all.
                         .thenComparing(one -> hasPassed(one.result) ? 0 : largestValue(one.result)));
@@ -74,7 +74,7 @@ public record EpisodeResult(
         }
         Set<FailureKind.Category> excused = result.observations().interrupted()
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
-                : episode.author() instanceof TimeoutTrial ? Symptoms.EXCUSED_IN_A_TRIAL : Set.of();
+                : episode.handling().excused();
         return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
                 .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
                 .toList();
@@ -106,18 +106,19 @@ public record EpisodeResult(
      */
     public Entry.Episode entry(
             StoreProfile profile,
-            RunEvents events,
-            CrashRecord crashes,
+            FinishedEpisode finished,
             @Nullable String gap,
             List<Findings.Found> found,
             List<String> names,
             Entry.@Nullable Time time) {
+        RunEvents events = finished.events();
+        CrashRecord crashes = finished.crashes();
         Entry.Finding finding = found.isEmpty() ? null : found.get(0).finding();
         List<Entry.Covered> covered = found.stream()
                 .flatMap(one -> Stream.ofNullable(one.covered()))
                 .distinct()
                 .toList();
-        boolean isExcused = !hasFailed() && result.conclusion() == Conclusion.VIOLATED;
+
         Stream<String> struck = events.strikes().stream()
                 .flatMap(strike -> strike.during().isEmpty()
                         ? Stream.of(strike.testedVerb())
@@ -129,7 +130,7 @@ public record EpisodeResult(
                 episode.fitted().nodes(),
                 episode.fitted().plan().lines(),
                 episode.drawn().choices(),
-                (isExcused || (hasPassed(result) && gap != null) ? Conclusion.UNKNOWN : result.conclusion()).text(),
+                (hasPassed(result) && gap != null ? Conclusion.UNKNOWN : finished.conclusion()).text(),
                 hasFailed() ? "" : hasPassed(result) ? Objects.requireNonNullElse(gap, "") : result.sentence(),
                 all.stream().mapToLong(RunResult::operations).sum(),
                 result.took().toMillis(),
@@ -158,7 +159,9 @@ public record EpisodeResult(
                                 .map(one -> one.finding().key() + one.finding().run())
                                 .distinct()
                                 .toList(),
-                        covered));
+                        covered),
+                episode.strategy(),
+                finished.situations());
     }
 
     private Entry.Outcome outcome(RunResult one) {
@@ -187,8 +190,30 @@ public record EpisodeResult(
         boolean isProbe = episode.isProbe();
         List<String> none = List.of();
         return new Entry.Episode(
-                number, name, nodes, plan, choices, failed, reason, 0, 0, failover, none, none, "", 0, isProbe, false,
-                none, none, none, null, profile, null);
+                number,
+                name,
+                nodes,
+                plan,
+                choices,
+                failed,
+                reason,
+                0,
+                0,
+                failover,
+                none,
+                none,
+                "",
+                0,
+                isProbe,
+                false,
+                none,
+                none,
+                none,
+                null,
+                profile,
+                null,
+                episode.strategy(),
+                none);
     }
 
     private String workload(RunResult one) {

@@ -5,9 +5,10 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.replication.Situation;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.strategy.SweepRecord;
+import dev.minos.scenario.internal.sweep.SweepRecord;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -75,7 +76,7 @@ public record SearchPage(SearchRecord search, Path home) {
                         outcome == Conclusion.EXPECTED,
                         Markup.of("<p>This does not prove the store correct. See below what was never reached.</p>")),
                 findings,
-                facts(),
+                List.of(facts(), strategies(), replication()),
                 pairs(),
                 situations(),
                 steps(),
@@ -223,6 +224,39 @@ public record SearchPage(SearchRecord search, Path home) {
         Markup totals = Page.facts("Totals", facts);
         return Markup.of(
                 "<section class=\"run\" id=\"tried\"><h2>What was tried</h2>{}{}</section>", totals, block(commands));
+    }
+
+    private Markup strategies() {
+        List<Markup> rows = new ArrayList<>();
+        search.strategies().forEach((name, totals) -> {
+            Stream<String> counts = Stream.of(
+                            totals.episodes(),
+                            totals.judged(),
+                            totals.faults(),
+                            totals.leaderChanges(),
+                            totals.firstFindings())
+                    .map(count -> Formats.count(count));
+            List<Markup> cells = Stream.concat(Stream.of(Formats.duration(totals.millis() * 1_000_000)), counts)
+                    .map(text -> Markup.of("<td class=\"n\">{}</td>", text))
+                    .toList();
+            rows.add(Markup.of("<tr><th scope=\"row\">{}</th>{}</tr>", Formats.visible(name, 40), cells));
+        });
+        List<String> columns =
+                List.of("time", "episodes", "with a verdict", "faults", "changes of the leader", "first findings");
+        String hint = "Faults and changes of the leader count only in episodes with a verdict.";
+        return table("strategies", "Strategies", hint, "strategy", columns, rows);
+    }
+
+    private Markup replication() {
+        Map<String, Long> counts = search.replication().counts();
+        List<Markup> rows = counts.keySet().stream()
+                .map(name -> row(
+                        name + ": " + Situation.describe(name),
+                        List.of(name),
+                        counts.getOrDefault(name, 0L) == 0 ? Map.of() : counts))
+                .toList();
+        String hint = "The number of episodes with a verdict that reached the situation.";
+        return table("replication", "Situations of replication", hint, "situation", List.of("episodes"), rows);
     }
 
     private Markup situations() {

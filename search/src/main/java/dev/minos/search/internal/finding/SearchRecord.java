@@ -4,8 +4,8 @@ import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.strategy.SweepRecord;
-import dev.minos.scenario.internal.strategy.Tour;
+import dev.minos.scenario.internal.sweep.SweepRecord;
+import dev.minos.scenario.internal.sweep.Tour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -57,6 +57,8 @@ public final class SearchRecord {
     final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
+    private final StrategyTotals strategies = new StrategyTotals();
+    private final ReplicationCoverage replication = new ReplicationCoverage(scopes);
     private final SearchVerdict verdict = new SearchVerdict(this);
 
     private Shards shards = new Shards(List.of(), false);
@@ -168,6 +170,8 @@ public final class SearchRecord {
     private void add(Entry.Episode episode) {
         episodes++;
         coverage.add(episode);
+        strategies.add(episode);
+        replication.add(episode);
         operations += episode.operations();
         millis += episode.millis();
         failover = episode.failover();
@@ -304,19 +308,24 @@ public final class SearchRecord {
         lines.addAll(sweepLines());
         unseen().forEach(one -> lines.add(one.text()));
         if (conclusion() != Conclusion.VIOLATED) {
+            lines.addAll(replication.lines());
             lines.addAll(coverage.gaps());
             lines.addAll(neverRan());
         }
         return lines;
     }
 
-    /** A line with the faults that were ever listed and are still untested; none if there is no such fault. */
+    /** Returns lines on the faults that were ever listed and are still untested; none if there is no such fault. */
     public List<String> neverRan() {
-        String names = listedFaults.stream()
-                .filter(fault -> situations.keySet().stream().noneMatch(one -> (one + " ").startsWith(fault + " ")))
-                .map(FaultText::name)
-                .collect(Collectors.joining(", "));
-        return names.isEmpty() ? List.of() : List.of("These faults never ran to a verdict: " + names + ".");
+        return FaultText.neverRan(listedFaults, situations.keySet());
+    }
+
+    public Map<String, StrategyTotals.Totals> strategies() {
+        return strategies.byName();
+    }
+
+    public ReplicationCoverage replication() {
+        return replication;
     }
 
     public Coverage coverage() {

@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
 
 /** Compares {@link Contradictions} with a comparison of two whole logs. A log is the list of its entries' authors. */
 final class ContradictionsProperties {
@@ -124,7 +125,7 @@ final class ContradictionsProperties {
                 });
     }
 
-    private static LogEntryProto find(List<LogEntryProto> entries, long index) {
+    private static @Nullable LogEntryProto find(List<LogEntryProto> entries, long index) {
         return entries.stream()
                 .filter(entry -> entry.getIndex() == index)
                 .findFirst()

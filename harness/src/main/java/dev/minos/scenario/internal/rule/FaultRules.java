@@ -1,0 +1,99 @@
+package dev.minos.scenario.internal.rule;
+
+import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
+import dev.minos.scenario.internal.verdict.ClusterFacts.OutsideFile;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The rules on whether the testbed did what the scenario asks for. */
+final class FaultRules {
+    private static final int MOST_FILES = 3;
+
+    private FaultRules() {}
+
+    static Notes tookEffect(FinishedRun run) {
+        return new Notes(unverified(run).stream()
+                .map(Clause.Kind.FAULT_NOT_VERIFIED::saying)
+                .map(Effect.UNTESTED::of)
+                .toList());
+    }
+
+    private static List<String> unverified(FinishedRun run) {
+        FaultTimeline timeline = run.cluster().timeline();
+        List<String> unverified = new ArrayList<>();
+        boolean othersSuffice =
+                run.policy().toleratesUnverifiedFaults() && !timeline.spans().isEmpty();
+        if (!othersSuffice && !run.isStopped()) {
+            unverified.addAll(timeline.unshown());
+        }
+        if (!run.policy().toleratesSkippedFaults()) {
+            timeline.skipped().stream().distinct().forEach(unverified::add);
+        }
+        if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || timeline.metNothing())) {
+            unverified.add("no fault took effect");
+        }
+        return unverified;
+    }
+
+    /** A file with the clients' keys may be the store's log, and a power failure that spares it shows nothing. */
+    static Notes outsideFiles(FinishedRun run) {
+        List<OutsideFile> files = run.cluster().outsideFiles();
+        List<OutsideFile> withKeys = files.stream().filter(OutsideFile::hasKeys).toList();
+        if (files.isEmpty()) {
+            return Notes.NONE;
+        }
+        String unreached = "disk faults cannot reach what is outside the data directory, such as "
+                + names(withKeys.isEmpty() ? files : withKeys);
+        return withKeys.isEmpty()
+                ? Notes.of(Effect.FACT.of(Clause.Kind.OUTSIDE_FILES.saying(unreached)))
+                        .and(Notes.remark("The " + unreached + "."))
+                : Notes.of(Effect.UNTESTED.of(Clause.Kind.OUTSIDE_FILES.saying(
+                        "the " + unreached + ", with the clients' keys; move that into {data}")));
+    }
+
+    private static String names(List<OutsideFile> files) {
+        return files.stream()
+                .limit(MOST_FILES)
+                .map(file -> "'" + AnomalyText.plain(file.name()) + "' of " + file.node())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A node that cannot start again is the store's failure, although its fault could not be healed. */
+    static Notes testbed(FinishedRun run) {
+        if (run.isStopped()) {
+            return Notes.NONE;
+        }
+        ClusterFacts cluster = run.cluster();
+        List<String> down = List.of();
+        if (cluster.missedRecovery()) {
+            down = cluster.nodes();
+        } else if (!cluster.crashes().found().isEmpty()) {
+            down = cluster.crashes().exited();
+        }
+        return Effect.TESTBED_FAILED
+                .ofAll(run.observed().troubles())
+                .and(Effect.TESTBED_FAILED.ofAll(cluster.timeline().unhealedApartFrom(down)))
+                .and(new Notes(run.observed().finals().notes().with(Effect.TESTBED_FAILED)));
+    }
+
+    /** What the scenario says must arise in the run. */
+    static Notes purpose(FinishedRun run) {
+        ClusterFacts cluster = run.cluster();
+        List<String> missed = new ArrayList<>(cluster.missedConditions());
+        if (cluster.missedSecondBuild() && !run.isStopped()) {
+            missed.add("no node was seen to run the second build");
+        }
+        cluster.missingEvidence().forEach(words -> missed.add("no node's log contains '" + words + "'"));
+        return Effect.UNTESTED.ofAll(missed);
+    }
+
+    static Notes forcedStops(FinishedRun run) {
+        return Notes.remark(run.cluster().timeline().forcedStopsApartFrom(unverified(run)));
+    }
+}
