@@ -26,6 +26,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -53,9 +54,11 @@ final class CoverageRatesTest {
 
     private static void registersAndTransactionsMeetTheMainFaultsWithin25Episodes(long seed) throws IOException {
         for (SimulatedStore store : SimulatedStore.values()) {
-            List<List<String>> met = search(store, seed, all -> all.size() == 25).stream()
-                    .flatMap(Ran::pairs)
-                    .toList();
+            // The opening with replication comes before these.
+            Predicate<Ran> isOther = ran -> !ran.episode().strategy().equals("replication");
+            Predicate<List<Ran>> isOver = all -> all.stream().filter(isOther).count() == 25;
+            List<List<String>> met =
+                    search(store, seed, isOver).stream().flatMap(Ran::pairs).toList();
             for (Set<String> kind : List.of(Set.of("registers"), TRANSACTIONS)) {
                 for (String family : List.of("kill", "power", "partition", CRASH_POINT)) {
                     assertTrue(

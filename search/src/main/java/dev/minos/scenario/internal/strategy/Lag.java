@@ -27,10 +27,9 @@ public final class Lag implements Strategy {
     /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
     private static final int SHORTEST = 300;
 
-    /** A store may keep thousands of entries behind its snapshot, so the lag grows until a node has received one. */
-    private static final int GROWTH = 5;
-
+    /** A store may keep thousands of entries behind its snapshot, as etcd does, so a lag that was too short is followed by this one. */
     private static final int LONGEST = 7_500;
+
     private static final int EARLY_CRASHES = 3;
     private static final long FSYNC_MILLIS = 100;
 
@@ -133,10 +132,10 @@ public final class Lag implements Strategy {
         if (!isEnough) {
             isEnough = hasReceived;
             // Without a logged snapshot, nothing shows whether a lag is long enough.
-            isHopeless |= snapshots.isEmpty() || lag > LONGEST * 3 / 4;
-            writes = isEnough ? lag : Math.max(writes, Math.min(LONGEST, GROWTH * lag));
+            isHopeless |= snapshots.isEmpty() || lag == LONGEST;
+            writes = isEnough ? lag : LONGEST;
         }
-        // A lag that was too short has shown how long the next must be, so it does not cost the strategy its share.
+        // A lag that was too short is followed by a longer one, so it does not cost the strategy its share.
         return hasReceived || (!isEnough && !isHopeless);
     }
 }

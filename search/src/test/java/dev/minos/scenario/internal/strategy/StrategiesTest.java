@@ -137,9 +137,9 @@ final class StrategiesTest {
 
     @Test
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
-        assertEquals(List.of(300, 1500, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
+        assertEquals(List.of(300, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
         Lag heavy = new Lag();
-        assertEquals(List.of(1200, 6000), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(1200, 7500), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
     }
@@ -203,7 +203,7 @@ final class StrategiesTest {
     @Test
     void aLagThatCanStillGrowIsNoMiss() {
         Lag lag = new Lag();
-        for (boolean canGrow : List.of(true, true, false)) {
+        for (boolean canGrow : List.of(true, false)) {
             assertEquals(
                     canGrow,
                     lag.ended(outcome(generator.draw(1, DISKS, LIGHT, lag::draw).scenario(), TAKEN)));
