@@ -101,7 +101,10 @@ final class DeclaredSystemIT {
         String bounded = SCENARIO + "max-staleness: {strongest: 1h}";
         assertEquals(ExitCode.AS_EXPECTED, run(bounded, file("primary.yaml", FILE)), output);
         assertTrue(output.matches("(?s).* outcome\n.*\nmode .*\nprimary .*\ncached .*\nwrites .*"), output);
-        assertTrue(output.contains(" holds (the scenario's max-staleness) in brief\n\nreport "), output);
+        assertTrue(
+                output.contains(
+                        "in brief, no primary read was staler than the 3600 s bound (the scenario's max-staleness)\n\nreport "),
+                output);
         assertTrue(Files.readString(directory.resolve("runs/latest/report.html"))
                 .contains("The bound of <code>primary</code> is that of brief: the scenario"));
         assertEquals(

@@ -219,6 +219,16 @@ public enum FaultKind {
         return !impact.isOnLinks() && this != SLOW_FSYNC && this != CLOCK && this != ADMIN;
     }
 
+    /** What a fault that must stop its nodes gracefully has tested if that needed SIGKILL. Any other fault is itself. */
+    public FaultKind withSigkill() {
+        return Map.of(STOP, KILL, ROLL, RESTART).getOrDefault(this, this);
+    }
+
+    /** Whether it restarts its nodes one at a time. */
+    public boolean takesTurns() {
+        return this == ROLL || changesBuild();
+    }
+
     public boolean changesBuild() {
         return mechanism == Mechanism.BUILDS;
     }

@@ -22,6 +22,7 @@ public final class RecoveryDeadline {
 
     private boolean hasExpiredAmidFaults;
     private boolean isMissed;
+    private volatile UsableTime usable = UsableTime.ALL;
     private volatile BooleanSupplier isOverBudget = () -> false;
 
     /** An effect that waits for nodes. */
@@ -43,6 +44,11 @@ public final class RecoveryDeadline {
     /** Sets the condition that ends the run's time for faults. It never shortens the time to recover. */
     public void limitFaults(BooleanSupplier isOver) {
         isOverBudget = isOver;
+    }
+
+    /** From now on, waits make up for the time that the machine loses. */
+    public void allowFor(UsableTime machine) {
+        usable = machine;
     }
 
     public boolean isOverBudget() {
@@ -106,9 +112,10 @@ public final class RecoveryDeadline {
         }
         boolean holds = leftNanos <= 0
                 ? condition.getAsBoolean()
-                : Waiting.until(condition, Duration.ofNanos(Math.min(leftNanos, patience.toNanos())));
+                : waitFor(condition, Duration.ofNanos(Math.min(leftNanos, patience.toNanos())));
+        Duration waited = Duration.ofNanos(System.nanoTime() - begun);
         synchronized (this) {
-            Duration total = spentBefore.plusNanos(System.nanoTime() - begun);
+            Duration total = spentBefore.plus(holds ? usable.ofLast(waited) : waited);
             boolean hasExpired = !holds && total.plus(start).compareTo(limit) >= 0;
             if (!isAlone || changes != changesBefore) {
                 hasExpiredAmidFaults |= hasExpired;
@@ -119,5 +126,17 @@ public final class RecoveryDeadline {
             }
         }
         return holds;
+    }
+
+    private boolean waitFor(BooleanSupplier condition, Duration patience) {
+        long begun = System.nanoTime();
+        Duration left = patience;
+        while (!Waiting.until(condition, left)) {
+            left = usable.left(Duration.ofNanos(System.nanoTime() - begun), patience);
+            if (left.compareTo(Duration.ZERO) <= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -138,4 +138,14 @@ final class FaultKindTest {
     private static void assertVerbs(String expected, Predicate<FaultKind> filter) {
         assertEquals(Set.of(expected.split(" ", -1)), Set.copyOf(FaultKind.verbs(filter)));
     }
+
+    /** A new fault that restarts nodes joins these lists unless its kind says that it is graceful, or takes turns. */
+    @Test
+    void theseRestartNodesWithoutGraceOrAllAtOnce() {
+        Predicate<FaultKind> restarts = kind -> kind.impact().restartsNodes();
+        assertVerbs(
+                "kill restart wipe upgrade downgrade unsync-drop torn-write",
+                restarts.and(kind -> kind.withSigkill() == kind));
+        assertVerbs(ENDING + " restart", restarts.and(kind -> !kind.takesTurns()));
+    }
 }

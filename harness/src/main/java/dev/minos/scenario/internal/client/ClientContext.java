@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.fault.Need;
+import dev.minos.fault.internal.life.UsableTime;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
@@ -8,7 +9,6 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.scenario.internal.verdict.LeaderOnlyReads;
-import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
@@ -64,7 +64,7 @@ public abstract class ClientContext implements WorkloadRun {
     private volatile long disturbedNanos = -1;
     private volatile long wroteNanos;
 
-    private volatile MachineLoad machine = new MachineLoad(System::nanoTime);
+    private volatile UsableTime machine = UsableTime.ALL;
     private volatile RunPolicy policy = RunPolicy.WRITTEN;
     private volatile Predicate<String> isDown = node -> false;
 
@@ -239,19 +239,26 @@ public abstract class ClientContext implements WorkloadRun {
             found = check.get();
         }
         if (state.clientsShallStop()) {
-            waited(Duration.ofNanos(System.nanoTime() - failedNanos));
+            waitedSince(failedNanos);
         }
         return found;
     }
 
     /** From now on, waits make up for the time that this machine loses. */
-    public void allowFor(MachineLoad load) {
+    public void allowFor(UsableTime load) {
         machine = load;
     }
 
     /** Whether a wait that began at this {@link System#nanoTime} has lasted its time. */
     public boolean isOver(long sinceNanos, Duration patience) {
-        return machine.isOver(Duration.ofNanos(System.nanoTime() - sinceNanos), patience);
+        return machine.left(Duration.ofNanos(System.nanoTime() - sinceNanos), patience)
+                        .compareTo(Duration.ZERO)
+                <= 0;
+    }
+
+    /** Charges the usable part of a wait that began at this {@link System#nanoTime}. */
+    public void waitedSince(long nanos) {
+        waited(machine.ofLast(Duration.ofNanos(System.nanoTime() - nanos)));
     }
 
     /** Charges a wait to the time that the cluster has to recover. */

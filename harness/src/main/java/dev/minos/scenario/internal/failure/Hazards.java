@@ -128,7 +128,7 @@ public record Hazards(Promises promises, int nodes) {
         if (!kind.impact().mayRestartNodes()) {
             return 0;
         }
-        return kind == FaultKind.ROLL || kind.changesBuild()
+        return kind.takesTurns()
                 ? 1
                 : fault.targets().stream().mapToInt(this::size).sum();
     }

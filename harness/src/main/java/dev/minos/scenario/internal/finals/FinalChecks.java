@@ -182,7 +182,8 @@ public record FinalChecks(
         context.state().enter("recovering");
         long begun = System.nanoTime();
         Results ready = recovery.await();
-        context.waited(supervisor.deadline().spent().plusNanos(System.nanoTime() - begun));
+        context.waited(supervisor.deadline().spent());
+        context.waitedSince(begun);
         context.state().enter("final reads");
         return ready;
     }

@@ -184,7 +184,7 @@ public final class ReadBack {
             round(keys);
             long readNanos = System.nanoTime();
             settle();
-            context.waited(Duration.ofNanos(System.nanoTime() - readNanos));
+            context.waitedSince(readNanos);
             return result();
         } finally {
             sessions.forEach(Session::close);

@@ -48,7 +48,10 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
 
         /** The kind of fault that it has tested: a stop that needed SIGKILL was a kill. */
         public String testedVerb() {
-            return neededSigkill ? Map.of("stop", "kill", "roll", "restart").getOrDefault(verb(), verb()) : verb();
+            return FaultKind.find(fault)
+                    .filter(kind -> neededSigkill)
+                    .map(kind -> kind.withSigkill().verb())
+                    .orElse(verb());
         }
 
         public String verb() {

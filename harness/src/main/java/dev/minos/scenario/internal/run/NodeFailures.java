@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeFailures {
     /** A line may yet be excused for so long, if its process gives up. */
     private static final Duration DOUBT = Duration.ofMinutes(1);
+
+    /** The exit codes of a clean stop, and of SIGHUP, SIGINT, SIGKILL and SIGTERM. */
+    private static final Set<Integer> AFTER_SIGNAL = Set.of(0, 129, 130, 137, 143);
 
     private static final long LEAST_ROOM = 1L << 30;
 
@@ -121,11 +125,16 @@ final class NodeFailures {
         return wrong.stream().distinct().toList();
     }
 
-    /** The crashes in the logs that {@link #atTheEnd} has left out. */
-    List<Note> loggedApartFrom(List<Note> found) throws IOException {
-        return logged().values().stream()
-                .filter(crash -> !found.contains(crash))
-                .toList();
+    /** The crashes that {@link #atTheEnd} has left out, apart from the exits that the signal itself explains. */
+    List<Note> apartFrom(List<Note> found, List<NodeProcess.Exit> exits) throws IOException {
+        List<Note> crashes = new ArrayList<>(logged().values());
+        for (NodeProcess.Exit exit : exits) {
+            if (!AFTER_SIGNAL.contains(exit.code())) {
+                crashes.addAll(logs.ended(exit.node(), exit.code()));
+            }
+        }
+        crashes.removeAll(found);
+        return crashes;
     }
 
     /** A clause that quotes each of these exits, and one for the excused lines of each node. */

@@ -15,6 +15,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -26,12 +27,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Finds the files that a node on this machine writes beside its simulated disk, where no disk fault reaches them: those that it
- * has open for writing, those in its working directory, and those behind a link in its data directory.
+ * has open or mapped for writing, those in its working directory, and those behind a link in its data directory.
  *
  * @param data the simulated disk, which lies in the node's working directory
  * @param since older files were not written in this run
@@ -39,8 +42,12 @@ import java.util.stream.Stream;
 record OutsideFiles(String node, Path data, Instant since) {
     /** Of the keys that the final checks and the write-once clients write, whatever the workload. */
     private static final Pattern KEY =
-            Pattern.compile(ClientContext.PROBE_PREFIX + "\\d|" + WriteOnceKeys.PREFIX + "\\d");
+            Pattern.compile(ClientContext.PROBE_PREFIX + "\\d+|" + WriteOnceKeys.PREFIX + "\\d+-\\d+");
 
+    /** One or two may be parts of other words. */
+    private static final int LEAST_KEYS = 3;
+
+    private static final Pattern SHARED_MAPPING = Pattern.compile("\\S+ .w.s \\S+ \\S+ \\S+ +(/.*)");
     private static final int MOST_ENTRIES = 2000;
     private static final int DEPTH = 6;
     /** Of each end of a file. A log may have been allocated far beyond its last record. */
@@ -104,7 +111,13 @@ record OutsideFiles(String node, Path data, Instant since) {
                     files.add(link);
                 }
             }
-        } catch (IOException | DirectoryIteratorException ended) {
+            for (String mapping : Files.readAllLines(Path.of("/proc/" + pid + "/maps"))) {
+                Matcher shared = SHARED_MAPPING.matcher(mapping);
+                if (shared.matches()) {
+                    files.add(Path.of(shared.group(1)));
+                }
+            }
+        } catch (IOException | DirectoryIteratorException | InvalidPathException ended) {
             // Its working directory is still looked at.
         }
         return files;
@@ -134,8 +147,14 @@ record OutsideFiles(String node, Path data, Instant since) {
         try (InputStream in = Files.newInputStream(file)) {
             String start = new String(in.readNBytes(BYTES_READ), ISO_8859_1);
             in.skipNBytes(Math.max(0, Files.size(file) - 2L * BYTES_READ));
-            return KEY.matcher(start + new String(in.readNBytes(BYTES_READ), ISO_8859_1))
-                    .find();
+            String ends = start + new String(in.readNBytes(BYTES_READ), ISO_8859_1);
+            return KEY.matcher(ends)
+                            .results()
+                            .map(MatchResult::group)
+                            .distinct()
+                            .limit(LEAST_KEYS)
+                            .count()
+                    == LEAST_KEYS;
         }
     }
 }

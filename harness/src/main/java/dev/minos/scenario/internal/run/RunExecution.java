@@ -258,6 +258,7 @@ public final class RunExecution {
                 tally.follow(injector);
             }
             supervisor.deadline().limitFaults(state::isOverBudget);
+            supervisor.deadline().allowFor(machine);
             new Phases(run, state, writes, conditions, failures).follow(injector, workloads, events);
             saturation = load.read();
             workloads.concurrently(WorkloadExecution::stop);

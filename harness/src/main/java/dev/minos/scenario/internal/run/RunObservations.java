@@ -67,7 +67,7 @@ record RunObservations(
     private ClusterFacts.Crashes crashes() throws IOException, InterruptedException {
         List<NodeProcess.Exit> exits = system.crashes();
         List<Note> found = failures.atTheEnd(exits);
-        List<Note> doubtful = state.interrupted() ? failures.loggedApartFrom(found) : List.of();
+        List<Note> doubtful = state.interrupted() ? failures.apartFrom(found, exits) : List.of();
         return new ClusterFacts.Crashes(
                 found,
                 doubtful,

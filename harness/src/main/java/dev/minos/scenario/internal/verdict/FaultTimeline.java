@@ -130,7 +130,7 @@ public final class FaultTimeline {
         String sentence = "'" + entry.fault() + "' was not graceful: " + forced;
         add(forcedStops, sentence);
         FaultKind kind = FaultKind.find(entry.fault()).orElse(null);
-        if (kind == FaultKind.STOP || kind == FaultKind.ROLL) {
+        if (kind != null && kind.withSigkill() != kind) {
             add(skipped, sentence);
         }
     }

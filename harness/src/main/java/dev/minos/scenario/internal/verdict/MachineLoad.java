@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
+import dev.minos.fault.internal.life.UsableTime;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.verdict.Note.Effect;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * that took. On a machine that has too much to do, healthy nodes are late, and that must not be held against them. Safe for
  * use by many threads.
  */
-public final class MachineLoad implements AutoCloseable {
+public final class MachineLoad implements AutoCloseable, UsableTime {
     /**
      * From here on nothing that is late counts: two cores with five nodes and their clients take twice as long as a free
      * machine, the same with other programs of that size ten times.
@@ -29,7 +30,6 @@ public final class MachineLoad implements AutoCloseable {
 
     static final Note OVERLOADED = Effect.FACT.of(Clause.Kind.OVERLOADED.saying("this machine was overloaded"));
 
-    private static final int MOST_STRETCH = 3;
     private static final int WORK_MILLIS = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** Of a day. Older ones are forgotten: a run may last for weeks. */
@@ -95,17 +95,11 @@ public final class MachineLoad implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether a wait that began so long ago has lasted its time. What the machine lost to overload is made up for, but the wait
-     * lasts at most three times as long.
-     */
-    public boolean isOver(Duration waited, Duration patience) {
-        if (waited.compareTo(patience) < 0) {
-            return false;
-        }
+    /** The part of the time just past that the machine did not lose to overload. */
+    @Override
+    public Duration ofLast(Duration time) {
         long now = nanos.getAsLong();
-        return waited.compareTo(patience.multipliedBy(MOST_STRETCH)) >= 0
-                || usable(now - waited.toNanos(), now).compareTo(patience) >= 0;
+        return usable(now - time.toNanos(), now);
     }
 
     /** The time between two moments, without what was lost while the machine was overloaded. */

@@ -73,7 +73,7 @@ final class RunRulesTest {
     private static FinishedRuns calm() {
         Scenario scenario = ScenarioFile.parse(
                 "calm.yaml",
-                "name: calm\nnodes: 3\nworkload: {keys: 1, clients: [{count: 3, mix: {write: 1, strongest-read: 1}}]}\n"
+                "name: calm\ndescription: No faults.\nnodes: 3\nworkload: {keys: 1, clients: [{count: 3, mix: {write: 1, strongest-read: 1}}]}\n"
                         + "time: 1s\nexpect: {strongest: linearizable}\n");
         return FinishedRuns.of(scenario, new Traffic(Map.of(), List.of()));
     }

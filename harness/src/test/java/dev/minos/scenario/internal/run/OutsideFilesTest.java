@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
 final class OutsideFilesTest {
+    private static final String KEYS = "s2-once-4-1=x final-0 final-15";
+
     @TempDir
     Path directory;
 
@@ -24,19 +26,19 @@ final class OutsideFilesTest {
     void aFileInTheWorkingDirectoryBehindALinkOrOpenElsewhereIsFound() throws IOException {
         Path home = directory.toRealPath().resolve("n1");
         Path data = Files.createDirectories(home.resolve("data"));
-        Files.writeString(data.resolve("checkpoint"), "final-3");
-        Files.writeString(home.resolve("node.log"), "wrote final-3");
-        Files.writeString(home.resolve("pid"), "17");
+        Files.writeString(data.resolve("checkpoint"), KEYS);
+        Files.writeString(home.resolve("node.log"), KEYS);
+        Files.writeString(home.resolve("pid"), "nonce-4711 1.0-final-2");
         Files.setLastModifiedTime(Files.writeString(home.resolve("config"), "old"), FileTime.fromMillis(0));
-        Files.writeString(Files.createDirectory(home.resolve("wal")).resolve("1"), "s2-once-4=x");
+        Files.writeString(Files.createDirectory(home.resolve("wal")).resolve("1"), KEYS);
         Path linked = Files.writeString(
-                Files.createDirectory(home.resolveSibling("ssd")).resolve("log"), "final-15");
+                Files.createDirectory(home.resolveSibling("ssd")).resolve("log"), KEYS);
         Files.createSymbolicLink(data.resolve("journal"), linked.getParent());
         Path open = home.resolveSibling("open");
-        Path read = Files.writeString(home.resolveSibling("read"), "final-1");
+        Path read = Files.writeString(home.resolveSibling("read"), KEYS);
         Process node = new ProcessBuilder("cat").redirectError(open.toFile()).start();
         try (InputStream notWritten = Files.newInputStream(read)) {
-            Files.writeString(open, "final-0");
+            Files.writeString(open, KEYS);
             List<OutsideFile> found = new OutsideFiles("n1", data, Instant.now().minusSeconds(3600))
                     .find(List.of(node.pid(), ProcessHandle.current().pid()));
             assertEquals(

@@ -89,7 +89,8 @@ final class MachineLoadTest {
             for (int at = 17; at <= 45; at++) {
                 now.set(at * second);
                 machine.add(now.get(), 1);
-                assertEquals(at == 45, machine.isOver(Duration.ofSeconds(at), patience), "after " + at + " s");
+                assertEquals(
+                        Duration.ofSeconds((at < 30 ? 30 : 45) - at), machine.left(Duration.ofSeconds(at), patience));
             }
             Notes late = Notes.of(
                     Effect.LATE.of(Clause.Kind.DIVERGED.saying("they differ")).about(Checks.CONVERGENCE, ""));
@@ -106,8 +107,8 @@ final class MachineLoadTest {
         try (MachineLoad machine = new MachineLoad(() -> 900)) {
             machine.add(0, 1);
             machine.add(900, 50);
-            assertFalse(machine.isOver(Duration.ofNanos(899), Duration.ofNanos(300)));
-            assertTrue(machine.isOver(Duration.ofNanos(900), Duration.ofNanos(300)));
+            assertEquals(Duration.ofNanos(1), machine.left(Duration.ofNanos(899), Duration.ofNanos(300)));
+            assertEquals(Duration.ZERO, machine.left(Duration.ofNanos(900), Duration.ofNanos(300)));
         }
     }
 }
