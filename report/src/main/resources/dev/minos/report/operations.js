@@ -85,7 +85,7 @@
   };
 
   const roleOf = ([, , role, term, leader]) =>
-    role === "down" ? "no response" : role + (leader && role !== "leader" ? " of " + leader : "") + (term > 0 ? " (term " + term + ")" : "");
+    role === "down" ? "no response" : role + (leader && !role.startsWith("leader") ? " of " + leader : "") + (term > 0 ? " (term " + term + ")" : "");
 
   /** Between two samples that disagree, either may hold. */
   minos.roleAt = ({ spans }, time) => {
