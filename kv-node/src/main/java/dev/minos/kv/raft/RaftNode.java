@@ -77,15 +77,29 @@ public final class RaftNode implements AutoCloseable {
             RaftSettings settings, Peer self, List<Peer> peers, boolean isFounder, Executor executor, Ending ending)
             throws IOException {
         String http = self.http() == null ? "" : Peer.hostAndPort(self.http());
-        return start(settings, self, self.raft(), peers, executor, ending, ClusterIdentity.inMemory(self.id(), http));
+        return start(settings, self, peers, isFounder, executor, ending, ClusterIdentity.inMemory(self.id(), http));
     }
 
-    /** The same for a node that has a directory of its own, and may listen on another address than it advertises. */
+    /** The same for a node that keeps its cluster's identity in its directory. */
+    public static RaftNode start(
+            RaftSettings settings,
+            Peer self,
+            List<Peer> peers,
+            boolean isFounder,
+            Executor executor,
+            Ending ending,
+            ClusterIdentity identity)
+            throws IOException {
+        return start(settings, self, self.raft(), peers, isFounder, executor, ending, identity);
+    }
+
+    /** The same for a node that listens on another address than it advertises. */
     public static RaftNode start(
             RaftSettings settings,
             Peer self,
             InetSocketAddress bound,
             List<Peer> peers,
+            boolean isFounder,
             Executor executor,
             Ending ending,
             ClusterIdentity identity)
