@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -230,15 +231,20 @@ final class DiskMistakesIT {
                 cluster.change("/remove", "{\"id\":\"" + id + "\"}");
                 cluster.stop(id);
             }
+            // While n1 runs, it would tell a candidate that it was removed.
+            cluster.stop("n1");
             for (String id : former) {
                 putBack(cluster, id, image(id));
                 cluster.launch(id);
             }
+            cluster.put("elsewhere", "1");
+            cluster.launch("n1");
+            Callable<Boolean> takesWrite =
+                    () -> cluster.send("n1", "PUT", "/key/after", "1").statusCode() == 200;
+            cluster.await("n1 to lead", takesWrite);
             cluster.await("the call", NOTICED, () -> cluster.log("n1").contains("contradicts"));
-            // Their first heartbeats contradict nothing yet, and may cause an election.
-            cluster.await(
-                    "n1 to lead",
-                    () -> cluster.send("n1", "PUT", "/key/after", "1").statusCode() == 200);
+
+            cluster.await("n1 to go on", takesWrite);
             assertFalse(Files.exists(cluster.data("n1").resolve("quarantine")));
         }
     }
