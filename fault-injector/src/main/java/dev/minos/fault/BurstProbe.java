@@ -85,15 +85,16 @@ public final class BurstProbe {
         }
     }
 
-    /** When the last byte was handed over and the stream ended. */
+    /** Returns a time just before the stream was ended, so that no part of the end's delay is missed. */
     private static long send(Socket client, int bytes) throws IOException {
         OutputStream out = client.getOutputStream();
         byte[] chunk = new byte[CHUNK_BYTES];
         for (int left = bytes; left > 0; left -= chunk.length) {
             out.write(chunk, 0, Math.min(left, chunk.length));
         }
+        long ending = System.nanoTime();
         client.shutdownOutput();
-        return System.nanoTime();
+        return ending;
     }
 
     private static Duration since(long nanos) {
