@@ -12,6 +12,7 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
+import dev.minos.fault.internal.life.UsableTime;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.ReadOptions;
@@ -173,6 +174,30 @@ final class WorkloadKindsTest {
                 .count();
         assertEquals(stays, nodes == 1);
         assertEquals(isTimed, workload.modes().contains("timeliness"));
+    }
+
+    @Test
+    void aWatcherIsGivenTheTimeThatTheMachineHasLost() throws Exception {
+        FakeSystem system = new FakeSystem(new FakeStore(Bug.NONE, 1));
+        try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
+            ClientContext context =
+                    new RunContext(workload("watch"), system, recorder, new RunState(), Set.of(), Duration.ZERO);
+            context.allowFor(new UsableTime() {
+                @Override
+                public Duration ofLast(Duration time) {
+                    return Duration.ZERO;
+                }
+
+                @Override
+                public Duration left(Duration waited, Duration patience) {
+                    return DEADLINE.minus(waited);
+                }
+            });
+            try (Clients clients = Clients.start(context, new SplittableRandom(1))) {
+                assertTrue(clients.stop(DEADLINE), "clients stop");
+                assertEquals(List.of(), clients.finish());
+            }
+        }
     }
 
     private record Ran(History history, Path file, List<String> wrong) {}

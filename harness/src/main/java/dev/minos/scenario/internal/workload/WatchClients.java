@@ -4,19 +4,20 @@ import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
+import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.workload.access.Retries;
-import dev.minos.system.Capability;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Writers and watchers of one run, and how the watchers come to its end. */
 final class WatchClients implements WorkloadClients {
     private static final String END = "end";
 
-    private final WorkloadRun run;
+    private final ClientContext run;
     private final int stickyPercent;
     private final boolean checksSilence;
     private final List<Watcher> watchers = new ArrayList<>();
@@ -24,7 +25,7 @@ final class WatchClients implements WorkloadClients {
     private long lastVersion;
 
     WatchClients(WorkloadRun run, int stickyPercent, boolean checksSilence) {
-        this.run = run;
+        this.run = (ClientContext) run;
         this.stickyPercent = stickyPercent;
         this.checksSilence = checksSilence;
     }
@@ -65,8 +66,7 @@ final class WatchClients implements WorkloadClients {
             if (!checksSilence) {
                 watcher.stopStaying();
             }
-            long deadline = System.nanoTime() + run.settleWithin().toNanos();
-            if (wrong.isEmpty() && !watcher.goOnUntil(last, deadline)) {
+            if (wrong.isEmpty() && !watcher.goOnUntil(last, recoveryTimeFromNow())) {
                 wrong.add(run.notRecovered("watcher " + watcher.number()
                         + " did not receive the last write within "
                         + run.settleWithin().toSeconds() + " s; its cursor is " + watcher.cursor()));
@@ -85,17 +85,20 @@ final class WatchClients implements WorkloadClients {
      */
     private @Nullable String writeLastKey(ClientSession session) throws InterruptedException {
         long latest = watchers.stream().mapToLong(Watcher::latestVersion).max().orElse(-1);
-        long deadline = System.nanoTime() + run.settleWithin().toNanos();
+        BooleanSupplier isOver = recoveryTimeFromNow();
         Retries store = new Retries(run, session);
         do {
-            boolean isDecided = run.system().capabilities().contains(Capability.IDEMPOTENT_WRITES)
-                    ? writeAnotherKey(session, store)
-                    : run.settle(() -> writeAnotherKey(session, store) ? null : "not acknowledged") == null;
-            if (!isDecided) {
+            if (run.settle(() -> writeAnotherKey(session, store) ? null : "not acknowledged") != null) {
                 return null;
             }
-        } while (lastVersion >= 0 && lastVersion <= latest && System.nanoTime() < deadline && !run.isInterrupted());
+        } while (lastVersion >= 0 && lastVersion <= latest && !isOver.getAsBoolean() && !run.isInterrupted());
         return WatchWorkload.PREFIX + END + lastKeys;
+    }
+
+    /** Tells whether that time is over. What the machine loses meanwhile does not count. */
+    private BooleanSupplier recoveryTimeFromNow() {
+        long since = System.nanoTime();
+        return () -> run.isOver(since, run.settleWithin());
     }
 
     private boolean writeAnotherKey(ClientSession session, Retries store) {

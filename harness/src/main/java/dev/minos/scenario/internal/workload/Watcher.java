@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client that watches; see {@link WatchWorkload}. Belongs to one thread at a time. */
@@ -90,9 +91,9 @@ final class Watcher implements WorkloadClients.Client {
     }
 
     /** Goes on when no client works any more; whether it was told of this key before the deadline. */
-    boolean goOnUntil(String key, long deadlineNanos) throws InterruptedException {
+    boolean goOnUntil(String key, BooleanSupplier isOver) throws InterruptedException {
         awaited = key;
-        while (!hasSeenAwaited && System.nanoTime() < deadlineNanos && !run.isInterrupted()) {
+        while (!hasSeenAwaited && !isOver.getAsBoolean() && !run.isInterrupted()) {
             if (batch().outcome() != Outcome.OK) {
                 Thread.sleep(AFTER_FAILURE.toMillis());
             }
