@@ -8,6 +8,7 @@ import dev.minos.fault.disk.VolatileDisk;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.verdict.ClusterFacts.OutsideFile;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.system.internal.host.LocalHosts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -37,9 +38,10 @@ import java.util.stream.Stream;
  * has open or mapped for writing, those in its working directory, and those behind a link in its data directory.
  *
  * @param data the simulated disk, which lies in the node's working directory
+ * @param log what the node prints
  * @param since older files were not written in this run
  */
-record OutsideFiles(String node, Path data, Instant since) {
+record OutsideFiles(String node, Path data, Path log, Instant since) {
     /** Of the keys that the final checks and the write-once clients write, whatever the workload. */
     private static final Pattern KEY =
             Pattern.compile(ClientContext.PROBE_PREFIX + "\\d+|" + WriteOnceKeys.PREFIX + "\\d+-\\d+");
@@ -59,7 +61,7 @@ record OutsideFiles(String node, Path data, Instant since) {
         for (String node : cluster.nodes()) {
             if (cluster.disk(node) instanceof VolatileDisk disk) {
                 NodeProcess process = cluster.process(node);
-                files.addAll(new OutsideFiles(node, disk.directory(), since)
+                files.addAll(new OutsideFiles(node, disk.directory(), process.log(), since)
                         .find(process.isAlive() ? process.family() : List.of()));
             }
         }
@@ -71,7 +73,7 @@ record OutsideFiles(String node, Path data, Instant since) {
         Path home = Objects.requireNonNull(disk.getParent());
         Set<Path> candidates = new TreeSet<>();
         pids.forEach(pid -> candidates.addAll(openForWriting(pid)));
-        List<Path> own = List.of(disk, home.resolve("disk"), home.resolve("node.log"));
+        List<Path> own = List.of(disk, LocalHosts.storeBeside(disk), home.resolve(log.getFileName()));
         for (Path child : entries(home, 1)) {
             if (!child.equals(home) && !own.contains(child)) {
                 candidates.addAll(entries(child, DEPTH));

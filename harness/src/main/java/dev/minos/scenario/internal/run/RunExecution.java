@@ -17,6 +17,7 @@ import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
+import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.Liveness;
@@ -133,12 +134,12 @@ public final class RunExecution {
                 troubles = drive(faults, events, machine);
             }
             processes.end(timeline);
-            RunObservations cluster =
-                    new RunObservations(run, system, state, conditions, processes, failures, timeline);
+            ClusterFacts cluster =
+                    new RunObservations(run, system, state, conditions, processes, failures, timeline).collect();
             long bytes = bytesBefore == Observed.NOT_COUNTED ? bytesBefore : linkBytes() - bytesBefore;
             List<Observed> observed = new ArrayList<>();
             for (WorkloadExecution workload : workloads.all()) {
-                observed.add(workload.observed(cluster, troubles, bytes, machine, tally));
+                observed.add(workload.observed(cluster, conditions, troubles, bytes, machine, tally));
             }
             silentLinks = links.silent().remark();
             return observed;

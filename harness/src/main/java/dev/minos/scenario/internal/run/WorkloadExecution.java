@@ -15,6 +15,7 @@ import dev.minos.scenario.internal.finals.FinalChecks;
 import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.KeyOutages;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FinalResults;
@@ -184,20 +185,21 @@ final class WorkloadExecution implements AutoCloseable {
 
     /** @param ofCluster the testbed's failures that concern every workload */
     Observed observed(
-            RunObservations cluster,
+            ClusterFacts facts,
+            Conditions conditions,
             List<String> ofCluster,
             long linkBytes,
             MachineLoad machine,
             @Nullable RunningTally tally)
             throws IOException, InterruptedException {
         boolean isCutShort = isEndedByAnother || (state.hasFailed() && state.isEndedByAnother());
-        ClusterFacts facts = cluster.collect();
+
         OnlineResult online = checks().finish(allStopped);
         return new Observed(
                 system.voters(),
                 context().history(),
-                cluster.timeline().spans(),
-                Stream.concat(cluster.timeline().attempts().stream(), cluster.conditions().excused().stream())
+                facts.timeline().spans(),
+                Stream.concat(facts.timeline().attempts().stream(), conditions.excused().stream())
                         .toList(),
                 facts,
                 Stream.concat(troubles.stream(), ofCluster.stream()).toList(),

@@ -67,7 +67,13 @@ public final class LocalHosts implements NodeHosts {
 
     @Override
     public Disk disk(String node, long seed) throws IOException {
-        return VolatileDisk.over(home(node).resolve("data"), home(node).resolve("disk"), seed);
+        Path data = home(node).resolve("data");
+        return VolatileDisk.over(data, storeBeside(data), seed);
+    }
+
+    /** Where the simulated disk that is mounted at this directory keeps its durable data. */
+    public static Path storeBeside(Path data) {
+        return data.resolveSibling("disk");
     }
 
     /** A socket that is made in the node's namespace stands there, whoever uses it. */

@@ -39,7 +39,8 @@ final class OutsideFilesTest {
         Process node = new ProcessBuilder("cat").redirectError(open.toFile()).start();
         try (InputStream notWritten = Files.newInputStream(read)) {
             Files.writeString(open, KEYS);
-            List<OutsideFile> found = new OutsideFiles("n1", data, Instant.now().minusSeconds(3600))
+            List<OutsideFile> found = new OutsideFiles(
+                            "n1", data, home.resolve("node.log"), Instant.now().minusSeconds(3600))
                     .find(List.of(node.pid(), ProcessHandle.current().pid()));
             assertEquals(
                     List.of(
