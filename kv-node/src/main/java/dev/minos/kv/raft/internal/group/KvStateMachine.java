@@ -32,7 +32,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -60,11 +59,9 @@ import org.slf4j.LoggerFactory;
  * which Ratis would take for a broken replica.
  */
 public final class KvStateMachine extends BaseStateMachine implements HeavyWrites.Replica {
-    private static final int HELD_BYTES = 4 << 10;
+
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Marks a transaction whose entry is to be taken from the log. */
-    private static final Object IN_LOG = new Object();
 
     private static final Logger log = LoggerFactory.getLogger(KvStateMachine.class);
 
@@ -207,41 +204,18 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         return transaction;
     }
 
-    /**
-     * Called when a follower appends an entry. Ratis keeps the transaction until the entry has been applied, so one that
-     * held its entry would keep all that is not applied yet on the heap, though the log lets go of it: with large entries
-     * a follower that catches up would run out of memory. Large entries are taken from the log again.
-     */
+    /** Called when a follower appends an entry. */
     @Override
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
         if (hasQuota) {
             backlog.appended(entry.getIndex(), entry.getSerializedSize());
         }
-        boolean held = entry.getStateMachineLogEntry().getLogData().size() <= HELD_BYTES;
-        return TransactionContext.newBuilder()
-                .setStateMachine(this)
-                .setServerRole(role)
-                .setLogEntry(held ? entry : withoutData(entry))
-                .build()
-                // The builder drops it.
-                .setStateMachineContext(held ? null : IN_LOG);
-    }
-
-    private static LogEntryProto withoutData(LogEntryProto entry) {
-        StateMachineLogEntryProto whole = entry.getStateMachineLogEntry();
-        return LogEntryProto.newBuilder()
-                .setTerm(entry.getTerm())
-                .setIndex(entry.getIndex())
-                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
-                        .setClientId(whole.getClientId())
-                        .setCallId(whole.getCallId())
-                        .setType(whole.getType()))
-                .build();
+        return LargeEntries.transaction(this, entry, role);
     }
 
     private LogEntryProto entry(TransactionContext transaction) {
         LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry());
-        if (transaction.getStateMachineContext() != IN_LOG) {
+        if (LargeEntries.holdsData(transaction)) {
             return entry;
         }
         try {
