@@ -222,6 +222,12 @@ public final class History {
         return id == NONE ? null : (String) errors.get(id);
     }
 
+    /** What made the client send the operation again, such as a redirect; null if it was sent once. Informational. */
+    public @Nullable String resent(int i) {
+        int id = columns.resent.get(i);
+        return id == NONE ? null : (String) errors.get(id);
+    }
+
     /** ns since the start of the run, -1 unknown; informational. */
     public long invokedNanos(int i) {
         return columns.invokedNanos.get(i);

@@ -22,6 +22,11 @@ public final class HistoryBuilder {
 
     HistoryBuilder() {}
 
+    /** Sets {@link History#resent} of the process's open operation. */
+    void resent(int process, String causes) {
+        draft.columns.resent.set(draft.openRow(process), draft.errors.intern(causes));
+    }
+
     /** The time of the next event, in ns since the start of the run. */
     public HistoryBuilder at(long nanos) {
         draft.at(nanos);

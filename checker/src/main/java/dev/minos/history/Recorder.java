@@ -55,6 +55,7 @@ public final class Recorder implements AutoCloseable {
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream(4 * WRITE_AT_BYTES);
     private final JsonlEncoder encoder;
     private final Map<Integer, Open> open = new HashMap<>();
+    private final Map<Integer, String> resent = new HashMap<>();
     private boolean closing;
     private @Nullable IOException failure;
 
@@ -177,6 +178,14 @@ public final class Recorder implements AutoCloseable {
                 });
     }
 
+    /** The open operation was sent more than once. Its completion gets {@code causes} as the field {@code resent}. */
+    public void resent(int handle, String causes) {
+        locked(() -> {
+            resent.put(handle, causes);
+            return handle;
+        });
+    }
+
     private boolean isCas(int handle) {
         return locked(() -> {
             Open operation = open.get(handle);
@@ -294,11 +303,18 @@ public final class Recorder implements AutoCloseable {
             Open operation = forget(handle);
             long now = nanos.getAsLong();
             String answered = node == null ? operation.node : node;
+            String causes = resent.remove(handle);
             if (builder != null) {
+                if (causes != null) {
+                    builder.resent(operation.process, causes);
+                }
                 recorded.accept(builder.at(now).on(answered), operation);
             }
             line(events++, now, type, operation);
             completing.record(operation);
+            if (causes != null) {
+                encoder.field("resent", causes);
+            }
             encoder.end(operation.mode, answered, version);
             return handle;
         });

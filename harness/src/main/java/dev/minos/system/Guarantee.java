@@ -14,7 +14,9 @@ public enum Guarantee {
     READ_COMMITTED,
     READ_UNCOMMITTED,
     /** No claim. */
-    NONE;
+    NONE,
+    /** A read sees every write that was acknowledged before it began. Reads may disagree about a write in flight. */
+    READ_AFTER_WRITE;
 
     /** Whether operations on a single key must be linearizable under this model. */
     public boolean impliesLinearizability() {

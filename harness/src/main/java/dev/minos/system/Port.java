@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A TCP port that every node of a system listens on. The testbed picks its number.
  *
- * @param name lower-case letters and dashes
+ * @param name lower-case letters, digits and dashes, with a letter first
  */
 public record Port(String name, Kind kind) {
     /** The ports of a system that declares none. */
@@ -20,9 +20,10 @@ public record Port(String name, Kind kind) {
     }
 
     public Port {
-        if (!name.matches("[a-z]+(-[a-z]+)*")) {
+        if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
             throw new IllegalArgumentException(
-                    "'" + name + "' is not a valid name for a port: use lower-case letters and dashes");
+                    "'" + name
+                            + "' is not a valid name for a port: use lower-case letters, digits and dashes, with a letter first");
         }
     }
 

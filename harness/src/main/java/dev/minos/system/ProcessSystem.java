@@ -11,6 +11,8 @@ import dev.minos.system.internal.host.NodeHosts;
 import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
+import dev.minos.system.internal.spi.LoggedErrors;
+import dev.minos.system.internal.spi.StartLimit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -158,7 +160,7 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
 
     @Override
     public final void start(Duration patience) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + StartLimit.of(this, patience).toNanos();
         startNodes(deadline);
         await(this::isReady, deadline);
         whenReady();
@@ -187,9 +189,11 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     private void requireAlive() throws IOException {
         if (!crashes().isEmpty()) {
             NodeProcess.Exit exit = crashes.get(0);
-            throw new IOException("Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): "
-                    + new NodeOutput(home(exit.node())).lastWords()
-                    + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
+            String last = new NodeOutput(home(exit.node())).lastWords();
+            throw new IOException(
+                    "Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): " + last
+                            + (exit.code() == 0 ? " (A node must stay in the foreground.)" : "")
+                            + LoggedErrors.of(exit.node(), home(exit.node()), last));
         }
         String loss = loss();
         if (loss != null) {

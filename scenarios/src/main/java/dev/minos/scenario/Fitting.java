@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.system.Guarantee;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
@@ -367,7 +368,8 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                 throw new UnfitException(scenario.name()
                         + " would have no expectation: none of its reads is in a mode that claims linearizability");
             }
-            leftOut.add("a mode that must be linearizable (violations are reported and do not fail the run)");
+            leftOut.add("a mode that must be linearizable (violations" + (mapping.modes().stream().anyMatch(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE)
+? " fail the run only if they break read-after-write)" : " are reported and do not fail the run)"));
         }
         return expectations;
     }

@@ -1,5 +1,6 @@
 package dev.minos.system.described;
 
+import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
@@ -96,7 +97,8 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                     home(node),
                     Files.createDirectories(directory(node)),
                     disk(node),
-                    (command, environment, onExit) -> newProcess(node, command, environment, onExit));
+                    (command, environment, onExit) -> newProcess(node, command, environment, onExit),
+() -> starting(node));
             NodeLauncher launcher = new NodeLauncher(launch, site, valuesAt(node, nodes), nodeOptions);
             launchers.put(node, launcher);
             prepare(node, onExit -> new ProcessGroup(node, home(node).resolve("node.log"), launcher, onExit));
@@ -164,7 +166,11 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         return placeholders.values(node, home(node), directory(node), members);
     }
 
-    private NodeLauncher launcher(String node) {
+    private void starting(String node) {
+statuses.starting(node);
+}
+
+private NodeLauncher launcher(String node) {
         return Objects.requireNonNull(launchers.get(node), node);
     }
 
@@ -187,7 +193,11 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
 
     @Override
     protected void whileNotReady() throws IOException {
-        statuses.whileNotReady(started());
+        try {
+statuses.whileNotReady(started());
+} catch (DescriptionMismatchException e) {
+throw new DescriptionMismatchException(e.getMessage() + nodes().stream().map(node -> LoggedErrors.of(node, home(node))).collect(Collectors.joining()));
+}
         if (untoldPort != null && System.nanoTime() - createdNanos > PORT_PATIENCE.toNanos()) {
             throw new DescriptionMismatchException(launch.location()
                     + ": The nodes are never told their port, which Minos picks. Pass {" + untoldPort.name()

@@ -75,7 +75,7 @@ public final class DrivenSystem extends UnbreakableCluster implements DescribedC
                         () -> {},
                         () -> statuses.whileNotReady(nodes()),
                         () -> "The cluster is not ready: " + states() + "." + statuses.explain(nodes()))
-                .await(this::isReady, System.nanoTime() + patience.toNanos());
+                .await(this::isReady, System.nanoTime() + startWithin(patience).toNanos());
         connector.setUp();
     }
 

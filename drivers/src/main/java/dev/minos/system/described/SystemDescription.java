@@ -288,7 +288,8 @@ public final class SystemDescription {
         return compose;
     }
 
-    Checks checks() {
+    /** Not API. */
+public Checks checks() {
         return checks;
     }
 

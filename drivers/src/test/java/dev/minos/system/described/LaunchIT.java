@@ -342,4 +342,57 @@ final class LaunchIT {
             assertTrue(message.startsWith("mine.yaml:7: ") && message.contains("Pass {http-port}"), message);
         }
     }
+
+
+    @Test
+    void aCommandFollowsEachStartAndTheNodeIsNotReadyBeforeItSucceeds() throws Exception {
+        try (DescribedSystem system = system(2, SERVER + """
+                after-start: [sh, -c, 'cd "$0"; ! mkdir tried && rmdir tried && echo {id} >> unsealed', '{home}']
+                """)) {
+            system.start(PATIENCE);
+            assertEquals("n2\n", read("n2/unsealed"));
+            injectAndHeal(system, "kill n2");
+            injectAndHeal(system, "pause n1");
+            assertEquals("n1\nn2\nn2\n", read("n1/unsealed") + read("n2/unsealed"));
+        }
+    }
+
+    @Test
+    void aStartEndsAtTheFilesLimitAndQuotesTheLoggedErrors() throws Exception {
+        try (DescribedSystem system = system(1, """
+                command: [sh, -c, 'echo "12:00 ERROR no seal key"; echo "WARN error=x"; echo tick; touch up; exec sleep 600']
+                init-cluster: [test, -f, '{home}/up']
+                ready: ['false']
+                start-within: 2s
+                """)) {
+            String message = String.valueOf(assertThrows(IOException.class, () -> system.start(Duration.ofDays(1)))
+                    .getMessage());
+            assertTrue(message.contains("n1 logged an error: 12:00 ERROR no seal key"), message);
+            assertFalse(message.contains("WARN"), message);
+        }
+    }
+
+    @Test
+    void aNodeThatExitsAtItsStartHasItsErrorsQuoted() throws Exception {
+        try (DescribedSystem system = system(1, """
+                command: [sh, -c, 'echo "[error] bad cookie"; echo bye; exit 1']
+                ready: ['false']
+                """)) {
+            String message = String.valueOf(assertThrows(IOException.class, () -> system.start(PATIENCE))
+                    .getMessage());
+            assertTrue(message.endsWith("bye\n  n1 logged an error: [error] bad cookie"), message);
+        }
+    }
+
+    @Test
+    void aPortsNameMayHaveDigitsAndOtherSuchWordsStayLiteral() throws Exception {
+        try (DescribedSystem system = system(1, SERVER + """
+                ports: {client: [s3], peer: [rpc-v2]}
+                files: {ports: '{s3-port} {t1} {{t1}} {3}'}
+                """)) {
+            system.start(PATIENCE);
+            assertEquals(system.httpOf("n1").getPort() + " {t1} {{t1}} {3}", read("n1/ports"));
+        }
+    }
+
 }

@@ -14,9 +14,12 @@ import dev.minos.scenario.promise.internal.NeedlessChanges;
 import dev.minos.scenario.promise.internal.Presence;
 import dev.minos.scenario.promise.internal.SetHistory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -50,7 +53,7 @@ public final class SetPromise {
             return Findings.nothing("no read in this mode succeeded");
         }
         sets.forEach((key, set) -> set.addTo(presence, key + "/"));
-        presence.judge(findings, SetPromise::reworded);
+        presence.judge(findings, found -> reworded(found, history));
         Verdict elements = findings.verdict();
         Duration left = Duration.ofNanos(Math.max(1, Math.min(SEARCH.toNanos(), deadline - System.nanoTime())));
         return elements instanceof Verdict.Linearizable
@@ -62,7 +65,7 @@ public final class SetPromise {
     }
 
     /** The counterexample of an element's register, with the key, the element and the operations of its set. */
-    private static Counterexample reworded(Counterexample found) {
+    private static Counterexample reworded(Counterexample found, History history) {
         Operation culprit = found.culprit();
         String name = String.valueOf(found.key())
                 .substring((culprit.key() + "/").length())
@@ -78,8 +81,18 @@ public final class SetPromise {
         Map<Integer, String> roles = new HashMap<>(found.roles());
         found.shown().forEach(op -> roles.put(op.index(), fact.apply(op)));
         Operation proof = found.evidence();
+        String cause = named(culprit, name).findAny().isPresent() ? "add" : "remove";
+        Operation failed = IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.FAIL
+                        && history.f(i).equals(cause)
+                        && history.invoked(i) < culprit.completed())
+                .mapToObj(history::operation)
+                .filter(op -> Objects.equals(op.key(), culprit.key())
+                        && named(op, name).findAny().isPresent())
+                .findFirst()
+                .orElse(null);
         String reason = switch (found.kind()) {
-            case VALUE_FROM_NOWHERE -> ", which was never added";
+            case VALUE_FROM_NOWHERE -> failed == null ? ", which was never added" : "";
             case READ_FROM_THE_FUTURE -> ", whose add began only after the read had completed";
             default ->
                 proof == null || found.kind() == Counterexample.Kind.ORDER_CONFLICT
@@ -88,8 +101,18 @@ public final class SetPromise {
                                 + fact.apply(proof) + ", had completed before it began";
         };
         String sentence = Phrases.capitalized(Phrases.operation(culprit)) + " " + fact.apply(culprit) + reason;
+        List<Operation> operations = new ArrayList<>(found.operations());
+        if (failed != null) {
+            sentence += "; its " + cause + " by process " + failed.process() + " is recorded as failed";
+            roles.put(
+                    failed.index(),
+                    "is recorded as failed"
+                            + (failed.error() == null ? "" : ": " + Phrases.shortened(Phrases.value(failed.error()))));
+            operations.add(failed);
+            operations.sort(Comparator.comparingInt(Operation::invoked));
+        }
         return new Counterexample(
-                culprit.key(), found.operations(), roles, found.kind(), sentence, culprit, proof, found.gapNanos());
+                culprit.key(), operations, roles, found.kind(), sentence, culprit, proof, found.gapNanos());
     }
 
     /** The element with that text, if the operation changes or returns it. */

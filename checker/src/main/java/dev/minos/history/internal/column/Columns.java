@@ -29,6 +29,10 @@ public final class Columns {
 
     public final LongColumn version;
     public final IntColumn error;
+
+    /** What caused further sends, in the table of errors. */
+    public final IntColumn resent;
+
     public final LongColumn invokedNanos;
     public final LongColumn completedNanos;
     /** The file's {@code index} of the invocation less its position: nothing to store for dense files. */
@@ -63,6 +67,7 @@ public final class Columns {
         isFinal = new ShortColumn((short) 0);
         version = new LongColumn(-1);
         error = new IntColumn(History.NONE);
+        resent = new IntColumn(History.NONE);
         invokedNanos = new LongColumn(-1);
         completedNanos = new LongColumn(-1);
         invokedIndexShift = new IntColumn(0);
@@ -89,6 +94,7 @@ public final class Columns {
         isFinal = from.isFinal.copy(n);
         version = from.version.copy(n);
         error = from.error.copy(n);
+        resent = from.resent.copy(n);
         invokedNanos = from.invokedNanos.copy(n);
         completedNanos = from.completedNanos.copy(n);
         invokedIndexShift = from.invokedIndexShift.copy(n);
@@ -126,6 +132,7 @@ public final class Columns {
             c.isFinal.set(i, from.isFinal.get(row));
             c.version.set(i, from.version.get(row));
             c.error.set(i, from.error.get(row));
+            c.resent.set(i, from.resent.get(row));
             c.invokedNanos.set(i, from.invokedNanos.get(row));
             c.completedNanos.set(i, from.completedNanos.get(row));
             c.invokedIndexShift.set(i, from.invokedIndexShift.get(row));

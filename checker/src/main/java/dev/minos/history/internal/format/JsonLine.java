@@ -41,14 +41,15 @@ final class JsonLine {
     static final int ACTUAL = 11;
     static final int FINAL = 12;
     static final int TOKEN = 13;
+    static final int RESENT = 14;
     /** The two elements of VALUE when that is a list of two scalars. */
-    static final int FIRST = 14;
+    static final int FIRST = 15;
 
-    static final int SECOND = 15;
+    static final int SECOND = 16;
     /** Takes the value of any field that has no meaning here. */
-    static final int IGNORED = 16;
+    static final int IGNORED = 17;
 
-    private static final int FIELDS = 17;
+    private static final int FIELDS = 18;
 
     static final byte ABSENT = 0;
     static final byte NULL = 1;
@@ -62,7 +63,7 @@ final class JsonLine {
 
     static final List<String> NAMES = List.of(
             "index", "time", "process", "type", "f", "key", "value", "mode", "node", "version", "error", "actual",
-            "final?", "token");
+            "final?", "token", "resent");
 
     /** Each name and its closing quote as a word of at most eight bytes. */
     private static final long[] NAME_WORDS =

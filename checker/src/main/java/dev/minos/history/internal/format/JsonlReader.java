@@ -183,6 +183,9 @@ public final class JsonlReader {
                 && "acquire".equalsIgnoreCase((String) line.object(JsonLine.F))) {
             columns.version.set(row, line.number(JsonLine.TOKEN));
         }
+        if (line.object(JsonLine.RESENT) instanceof String causes) {
+            columns.resent.set(row, to.errors.intern(causes));
+        }
         if (type != ok) {
             columns.error.set(row, error());
             if (line.kind(JsonLine.ACTUAL) != JsonLine.ABSENT) {

@@ -57,6 +57,9 @@ public final class JsonlWriter implements EventOrder.Visitor {
         if (history.error(i) != null) {
             encoder.field("error", history.error(i));
         }
+        if (history.resent(i) != null) {
+            encoder.field("resent", history.resent(i));
+        }
         if (history.actual(i) != History.NONE) {
             encoder.field("actual", history.values().get(history.actual(i)));
         }

@@ -87,6 +87,7 @@ public final class Claims {
             // The final reads check that replicas converge.
             case NONE, EVENTUAL -> null;
             case SEQUENTIAL -> () -> sequential(own, options);
+            case READ_AFTER_WRITE -> () -> readAfterWrite(own, options);
             case LINEARIZABLE,
                     STRICT_SERIALIZABLE,
                     SERIALIZABLE,
@@ -152,13 +153,29 @@ public final class Claims {
             String key = read.key() == null ? null : String.valueOf(read.key());
             List<?> unwritten = state.unwritten(new Invocation(read.f(), key, read.argument(), mode), read.result());
             if (!unwritten.isEmpty()) {
-                return broken(
-                        "unwritten-value",
-                        "The " + name(read) + " " + returned(unwritten) + ".",
-                        List.of(read.index()));
+                return unwritten(read, unwritten);
             }
         }
         return CheckResult.of(reads.size(), List.of());
+    }
+
+    private CheckResult unwritten(Operation read, List<?> unwritten) {
+        Operation failed = IntStream.range(0, history.size())
+                .filter(i -> history.outcome(i) == Outcome.FAIL && history.invoked(i) < read.completed())
+                .mapToObj(history::operation)
+                .filter(op -> op.argument() != null
+                        && op.argument().equals(unwritten.get(0))
+                        && Objects.equals(op.key(), read.key()))
+                .findFirst()
+                .orElse(null);
+        return failed == null
+                ? broken(
+                        "unwritten-value", "The " + name(read) + " " + returned(unwritten) + ".", List.of(read.index()))
+                : broken(
+                        "unwritten-value",
+                        "The " + name(read) + " returned " + ValueText.of(unwritten.get(0)) + ", although its "
+                                + failed.f() + " by process " + failed.process() + " is recorded as failed.",
+                        List.of(failed.index(), read.index()));
     }
 
     private static String returned(List<?> unwritten) {
@@ -186,6 +203,18 @@ public final class Claims {
                                     : found.reason());
         }
         return stored.get() instanceof OrderedState state ? monotonicReads(state) : undecidable();
+    }
+
+    private CheckResult readAfterWrite(CheckResult own, CheckOptions options) {
+        if (workload.kind().isOfRegisters()) {
+            return ReadAfterWrite.ofRegisters(history, mode, options.timeout());
+        }
+        if (workload.kind().word().equals("set")) {
+            return ReadAfterWrite.ofSets(history, mode, options.timeout());
+        }
+        return own.validity() == Validity.VALID && workload.kind().good(mode) == ModeResult.Word.LINEARIZABLE
+                ? own
+                : undecidable();
     }
 
     private CheckResult monotonicReads(OrderedState state) {
@@ -245,6 +274,9 @@ public final class Claims {
         String missed = "missed the acknowledged " + ValueText.ofWrite(lacks.get(0));
         if (WorkloadCheck.claim(workload, mode).impliesLinearizability()) {
             return missed + ", which violates linearizability";
+        }
+        if (WorkloadCheck.claim(workload, mode) == Guarantee.READ_AFTER_WRITE) {
+            return missed + ", which violates read-after-write";
         }
         Duration bound = workload.stalenessBound(mode);
         return bound != null && invokedNanos - lacks.get(0).completedNanos() > bound.toNanos()

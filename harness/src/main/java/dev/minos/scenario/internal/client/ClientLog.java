@@ -7,6 +7,7 @@ import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Sends;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -61,8 +62,12 @@ public final class ClientLog {
         long asked = System.nanoTime();
         Reply reply;
         Object returned;
-        try {
+        try (Sends sends = Sends.open()) {
             reply = doing.get();
+            String causes = sends.causes();
+            if (causes != null) {
+                recorder.resent(handle, causes);
+            }
             returned = reply.outcome() == Outcome.OK ? result.apply(reply) : null;
             RecordableValues.require(returned);
         } catch (RuntimeException | Error e) {

@@ -7,6 +7,7 @@ import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -105,6 +106,9 @@ public final class Session implements ClientSession, AutoCloseable {
                 .computeIfAbsent(node, name -> shared.context().system().client(name, shared.timeout()))
                 .execute(request);
         shared.context().responded(node, request, reply);
+        if (request.changes()) {
+            Sends.changed(reply);
+        }
         return reply;
     }
 

@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +49,7 @@ public final class KeyOutages {
 
     /** An operation of the client of the node {@code home} has just completed. */
     public synchronized void completed(Invocation operation, String home, Reply reply) {
-        if (operation.key() == null || !isWrite.test(operation)) {
+        if (operation.key() == null || !isWrite.test(operation) || Sends.isWithheld(reply.outcome(), reply.error())) {
             return;
         }
         String key = String.valueOf(operation.key());

@@ -111,7 +111,8 @@ public record Judge(
         List<Check> claimed = claims.check(
                 own, expectation, options.withTimeout(Collections.min(List.of(options.timeout(), REFUTING))));
         List<String> opinion = own.details().get(KNOSSOS);
-        CheckResult check = opinion == null ? claims.shown() : claims.shown().withDetail(KNOSSOS, opinion);
+        CheckResult shown = FurtherSends.noted(claims.shown(), history);
+        CheckResult check = opinion == null ? shown : shown.withDetail(KNOSSOS, opinion);
         ModeResult result = result(
                         mode, subject(workload, mode, own.details()), expectation, Figures.asDetail(check), size)
                 .withBound(bounded.bound());

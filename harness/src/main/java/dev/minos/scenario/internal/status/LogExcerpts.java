@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.status;
 
 import dev.minos.fault.internal.process.ProcessGroup;
 import dev.minos.system.NodeOutput;
+import dev.minos.system.internal.spi.LoggedErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +66,7 @@ public final class LogExcerpts {
         Comparator<Line> latest = Comparator.comparingInt(Line::position).reversed();
         List<Line> problems = own.stream().filter(Line::isProblem).toList();
         return Stream.of(
+                        latestErrors(own),
                         mostFrequent(problems),
                         mostFrequent(own),
                         problems.stream().sorted(latest).limit(LATEST_ERRORS),
@@ -76,10 +78,22 @@ public final class LogExcerpts {
                 .toList();
     }
 
-    /** The most frequent error that other nodes log too, since one cause may stop several nodes. */
+    /** The most frequent problem that other nodes log too, and the latest such errors: one cause may stop several nodes. */
     public Stream<Line> sharedError(String node) {
-        return mostFrequent(
-                lines(node, 2, logs.size()).stream().filter(Line::isProblem).toList());
+        List<Line> shared = lines(node, 2, logs.size());
+        return Stream.concat(
+                        latestErrors(shared),
+                        mostFrequent(shared.stream().filter(Line::isProblem).toList()))
+                .distinct()
+                .sorted(Comparator.comparingInt(Line::position));
+    }
+
+    /** Warnings are often more frequent and later, and must not crowd these out. */
+    private static Stream<Line> latestErrors(List<Line> lines) {
+        return lines.stream()
+                .filter(line -> LoggedErrors.isError(line.text))
+                .sorted(Comparator.comparingInt(Line::position).reversed())
+                .limit(LATEST_ERRORS);
     }
 
     private static Stream<Line> mostFrequent(List<Line> lines) {

@@ -4,6 +4,7 @@ import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.Sends;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
  *
  * @param kind one of {@link TrafficKinds}
  * @param isServed whether it succeeded or, for a conditional write, was rejected because of the key's value
+ * @param isWithheld whether its client did not even try to send it
  * @param completedNanos {@link #NEVER} if the client never got a result
  * @param row its row in the history; {@link History#NONE} if it comes from a running client
  */
@@ -21,6 +23,7 @@ record Completion(
         boolean isWrite,
         Outcome outcome,
         boolean isServed,
+        boolean isWithheld,
         long invokedNanos,
         long completedNanos,
         int row) {
@@ -37,7 +40,9 @@ record Completion(
                         outcome == Outcome.OK || history.refused(i) || Reply.MISMATCH.equals(history.error(i));
                 long completed = history.ended(i) == History.NEVER ? NEVER : history.completedNanos(i);
                 boolean isWrite = TrafficKinds.isWrite(workload, history, i);
-                all.add(new Completion(kind, isWrite, outcome, isServed, history.invokedNanos(i), completed, i));
+                boolean isWithheld = Sends.isWithheld(outcome, history.error(i));
+                all.add(new Completion(
+                        kind, isWrite, outcome, isServed, isWithheld, history.invokedNanos(i), completed, i));
             }
         }
         all.sort(Comparator.comparingLong(Completion::position));

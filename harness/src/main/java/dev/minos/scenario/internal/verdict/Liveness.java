@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public final class Liveness {
     /** By kind of request that is owed: when one last succeeded. */
     private final Map<String, Long> servedNanos = new TreeMap<>();
 
+    private final Map<String, Silences> silences = new TreeMap<>();
     private final List<Gap> gaps = new ArrayList<>();
     private final HeldLocks locks = new HeldLocks();
 
@@ -85,7 +87,7 @@ public final class Liveness {
     Liveness(List<String> nodes, Rule rule) {
         this.nodes = List.copyOf(nodes);
         this.rule = rule;
-        rule.kinds().forEach(kind -> servedNanos.put(kind, 0L));
+        begin(0);
     }
 
     /** A time in which one key took no write, while others did. */
@@ -103,15 +105,33 @@ public final class Liveness {
         Liveness liveness = new Liveness(observed.voters(), rule);
         List<LivenessViolation> stalls = liveness.stalls(
                 observed.history(), workload.kind(), faults, afterSetUp(observed, workload), observed.endNanos());
-        if (stalls.isEmpty() && !outages.isEmpty() && rule.kinds().contains(Workload.WRITE)) {
-            stalls = liveness.owed(faults, observed.begunNanos(), observed.endNanos())
-                    .flatMap(owed -> liveness.stallOfKeys(outages, owed))
+        if (stalls.stream().noneMatch(LivenessViolation::wasAsked)
+                && !outages.isEmpty()
+                && rule.kinds().contains(Workload.WRITE)) {
+            stalls = Stream.concat(
+                            stalls.stream(),
+                            liveness.owed(faults, observed.begunNanos(), observed.endNanos())
+                                    .flatMap(owed -> liveness.stallOfKeys(outages, owed)))
                     .toList();
         }
         return Stalls.NONE
                 .and(stalls, rule, observed.machine())
                 .notes()
-                .and(liveness.undecided(faults, observed.begunNanos(), observed.endNanos()));
+                .and(liveness.undecided(faults, observed.begunNanos(), observed.endNanos()))
+                .and(liveness.withheld());
+    }
+
+    private Notes withheld() {
+        long nanos = silences.values().stream()
+                .mapToLong(Silences::longestWithheldNanos)
+                .max()
+                .orElse(0);
+        return nanos == 0
+                ? Notes.NONE
+                : Notes.remark(String.format(
+                        Locale.ROOT,
+                        "Minos' own clients withheld requests for up to %.1f s, which outages and recovery times include.",
+                        nanos / 1e9));
     }
 
     private Stream<LivenessViolation> stallOfKeys(List<KeyOutage> outages, MajorityHealth.Stretch owed) {
@@ -129,7 +149,8 @@ public final class Liveness {
                 .map(first -> violation(
                         "no write of " + first.getKey() + which + " was acknowledged",
                         first.getValue().getMin(),
-                        first.getValue().getMax()));
+                        first.getValue().getMax(),
+                        0));
     }
 
     /** When the clients began: no request of theirs is owed while a workload's set-up still runs. */
@@ -145,19 +166,32 @@ public final class Liveness {
     List<LivenessViolation> stalls(
             History history, WorkloadKind workload, List<FaultTimeline.Span> faults, long begunNanos, long endNanos) {
         begin(begunNanos);
-        Completion.of(history, workload, endNanos).stream()
-                .filter(operation -> operation.position() < endNanos)
-                .forEach(operation -> completed(operation, history));
+        for (Completion operation : Completion.of(history, workload, endNanos)) {
+            if (operation.position() < endNanos) {
+                completed(operation, history);
+            } else {
+                asked(operation);
+            }
+        }
         List<LivenessViolation> stalls = new ArrayList<>(takeEnded(faults, begunNanos));
         stalls.addAll(ongoing(faults, begunNanos, endNanos));
         return stalls;
     }
 
     void begin(long nanos) {
-        servedNanos.replaceAll((kind, never) -> nanos);
+        for (String kind : rule.kinds()) {
+            servedNanos.put(kind, nanos);
+            silences.put(kind, new Silences(nanos));
+        }
+    }
+
+    private void asked(Completion operation) {
+        silences.forEach((kind, own) -> own.completed(
+                operation, kind.equals(operation.kind()) || (operation.isWrite() && kind.equals(Workload.WRITE))));
     }
 
     void completed(Completion operation, @Nullable History history) {
+        asked(operation);
         if (operation.isWrite() && !rule.lease().isZero() && rule.kinds().contains(Workload.WRITE)) {
             locks.completed(operation, history == null ? null : history.operation(operation.row()));
         }
@@ -177,7 +211,14 @@ public final class Liveness {
                 gaps.add(gap(kind, last, now));
             }
             servedNanos.put(kind, now);
+            if (gaps.isEmpty()) {
+                silences(kind).forget();
+            }
         }
+    }
+
+    private Silences silences(String kind) {
+        return Objects.requireNonNull(silences.get(kind));
     }
 
     private Gap gap(String kind, long fromNanos, long toNanos) {
@@ -241,7 +282,12 @@ public final class Liveness {
             }
         }
         owed(faults, from, gap.toNanos()).forEach(unserved::add);
-        return unserved.stream().map(owed -> violation(what, owed.fromNanos(), owed.toNanos()));
+        return unserved.stream()
+                .map(owed -> violation(
+                        what,
+                        owed.fromNanos(),
+                        owed.toNanos(),
+                        silences(gap.kind()).within(owed.fromNanos(), owed.toNanos())));
     }
 
     /** The times beyond the bound in which the store owed service throughout. */
@@ -272,7 +318,9 @@ public final class Liveness {
                 : fault;
     }
 
-    private LivenessViolation violation(String what, long fromNanos, long toNanos) {
+    /** @param silentNanos the part of the time in which Minos sent no request, which is never the store's stall */
+    private LivenessViolation violation(String what, long fromNanos, long toNanos, long silentNanos) {
+        boolean wasAsked = toNanos - fromNanos - silentNanos > rule.bound().toNanos();
         String sentence = String.format(
                 Locale.ROOT,
                 "%s for %.1f s between %.1f s and %.1f s%s",
@@ -284,6 +332,13 @@ public final class Liveness {
                         ? ", although " + rule.promises().condition() + " all the time (allowed: "
                                 + rule.bound().toMillis() / 1e3 + " s)"
                         : "");
-        return new LivenessViolation(Clause.Kind.STALL.saying(sentence), fromNanos, toNanos);
+        String silence = silentNanos == 0
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "; %sMinos sent no such request for %.1f s of that time",
+                        wasAsked || !rule.isAsserted() ? "" : "inconclusive, because ",
+                        silentNanos / 1e9);
+        return new LivenessViolation(Clause.Kind.STALL.saying(sentence + silence), fromNanos, toNanos, wasAsked);
     }
 }

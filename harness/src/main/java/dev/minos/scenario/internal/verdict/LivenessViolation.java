@@ -11,8 +11,13 @@ import java.util.Locale;
  * @param reason what; its sentence is without a full stop
  * @param fromNanos since when it was waited for, on the run's clock
  * @param toNanos until when
+ * @param wasAsked false if it was late only with the time in which Minos asked for nothing
  */
-public record LivenessViolation(Clause reason, long fromNanos, long toNanos) {
+public record LivenessViolation(Clause reason, long fromNanos, long toNanos, boolean wasAsked) {
+    public LivenessViolation(Clause reason, long fromNanos, long toNanos) {
+        this(reason, fromNanos, toNanos, true);
+    }
+
     public String sentence() {
         return reason.sentence();
     }
@@ -21,13 +26,19 @@ public record LivenessViolation(Clause reason, long fromNanos, long toNanos) {
     public static Notes judged(List<LivenessViolation> violations, MachineLoad machine) {
         Notes notes =
                 new Notes(violations.stream().map(late -> late.judged(machine)).toList());
-        return notes.has(Effect.UNTESTED) ? notes.and(MachineLoad.OVERLOADED) : notes;
+        return violations.stream().anyMatch(late -> late.metOverload(machine))
+                ? notes.and(MachineLoad.OVERLOADED)
+                : notes;
+    }
+
+    boolean metOverload(MachineLoad machine) {
+        return machine.slowdown(fromNanos, toNanos) >= MachineLoad.TOO_BUSY;
     }
 
     private Note judged(MachineLoad machine) {
-        return machine.slowdown(fromNanos, toNanos) >= MachineLoad.TOO_BUSY
+        return metOverload(machine)
                 ? Effect.UNTESTED.of(reason.kind().saying(excuse(machine)))
-                : Effect.STORE_FAILED.of(reason);
+                : (wasAsked ? Effect.STORE_FAILED : Effect.UNTESTED).of(reason);
     }
 
     private String excuse(MachineLoad machine) {

@@ -6,6 +6,7 @@ import dev.minos.history.History;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -105,6 +106,7 @@ public final class RunningTally {
                 kind.equals(Workload.WRITE),
                 reply.outcome(),
                 reply.decided(),
+                Sends.isWithheld(reply.outcome(), reply.error()),
                 askedNanos,
                 nowNanos,
                 History.NONE);

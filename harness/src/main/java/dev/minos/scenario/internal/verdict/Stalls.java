@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the stalls so far mean for the verdict. Only the first few of each kind are kept. */
-record Stalls(List<Note> failures, List<Note> excused, List<String> outages, long outageCount) {
-    static final Stalls NONE = new Stalls(List.of(), List.of(), List.of(), 0);
+record Stalls(List<Note> failures, List<Note> excused, List<String> outages, long outageCount, boolean metOverload) {
+    static final Stalls NONE = new Stalls(List.of(), List.of(), List.of(), 0, false);
     private static final int MOST = 10;
 
     Stalls and(List<LivenessViolation> more, Liveness.Rule rule, MachineLoad machine) {
@@ -17,10 +17,11 @@ record Stalls(List<Note> failures, List<Note> excused, List<String> outages, lon
                     first(failures, judged.with(Effect.STORE_FAILED)),
                     first(excused, judged.with(Effect.UNTESTED)),
                     outages,
-                    outageCount);
+                    outageCount,
+                    metOverload || more.stream().anyMatch(late -> late.metOverload(machine)));
         }
         List<String> sentences = more.stream().map(LivenessViolation::sentence).toList();
-        return new Stalls(failures, excused, first(outages, sentences), outageCount + more.size());
+        return new Stalls(failures, excused, first(outages, sentences), outageCount + more.size(), metOverload);
     }
 
     Notes notes() {
@@ -29,7 +30,7 @@ record Stalls(List<Note> failures, List<Note> excused, List<String> outages, lon
         String remark = named + (further > 0 ? " Further outages: " + further + "." : "");
         return new Notes(failures)
                 .and(new Notes(excused))
-                .and(excused.isEmpty() ? Notes.NONE : Notes.of(MachineLoad.OVERLOADED))
+                .and(metOverload ? Notes.of(MachineLoad.OVERLOADED) : Notes.NONE)
                 .and(Notes.remark(remark));
     }
 

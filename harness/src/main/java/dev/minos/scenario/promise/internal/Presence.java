@@ -34,6 +34,10 @@ public final class Presence {
     private final History history;
     private final CheckOptions options;
     private final List<Change> changes = new ArrayList<>();
+
+    /** By key. They change nothing, but a counterexample shows the one whose value was seen. */
+    private final Map<String, List<Change>> failed = new HashMap<>();
+
     private final List<Sighting> sightings = new ArrayList<>();
     private final Map<String, List<Sighting>> ofOneKey = new HashMap<>();
 
@@ -61,6 +65,8 @@ public final class Presence {
     public void changes(int row, String key, @Nullable String value) {
         if (history.outcome(row) != Outcome.FAIL) {
             changes.add(new Change(row, key, value));
+        } else {
+            failed.computeIfAbsent(key, unused -> new ArrayList<>()).add(new Change(row, key, value));
         }
     }
 
@@ -108,13 +114,17 @@ public final class Presence {
             return new KeyResult(key, KeyResult.Decision.UNKNOWN, 0, "none", 0, 0, reason, List::of, null);
         }
         List<Event> events = new ArrayList<>();
-        for (Change change : its == null ? List.<Change>of() : its) {
+        List<Change> all = new ArrayList<>(its == null ? List.of() : its);
+        all.addAll(failed.getOrDefault(key, List.of()));
+        for (Change change : all) {
             int process = history.process(change.row());
             String f = change.value() == null ? Operation.DELETE : Operation.WRITE;
             events.add(new Event(
                     history.invoked(change.row()), change.row(), to -> to.invoke(process, f, key, change.value())));
             if (history.outcome(change.row()) == Outcome.OK) {
                 events.add(new Event(history.completed(change.row()), change.row(), to -> to.ok(process)));
+            } else if (history.outcome(change.row()) == Outcome.FAIL) {
+                events.add(new Event(history.completed(change.row()), change.row(), to -> to.fail(process)));
             }
         }
         for (Sighting sighting : ofOneKey.getOrDefault(key, sightings)) {

@@ -51,7 +51,7 @@ final class LivenessTest {
                 NODES, COUNTED, new Liveness.Rule(Set.of("write"), Duration.ofSeconds(2), false, Promises.DEFAULT));
         tally.begin(0, new MachineLoad(() -> 0));
         for (int i = 1; i <= 40; i++) {
-            tally.completed("write", Reply.ok(null, i, "n1"), 3L * i * second - 1, 3L * i * second);
+            tally.completed("write", Reply.ok(null, i, "n1"), 3L * (i - 1) * second, 3L * i * second);
         }
 
         String remark = tally.stalls().observations().remark();

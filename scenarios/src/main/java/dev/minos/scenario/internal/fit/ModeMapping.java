@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.fit;
 
+import dev.minos.system.Guarantee;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
@@ -66,7 +67,7 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
 
     /**
      * The declared modes that a scenario written for any system should read in, although none of its words means them:
-     * those that claim linearizability or an isolation level that it checks, and the rest if it compares modes and has no
+     * those that claim linearizability, read-after-write or an isolation level that it checks, and the rest if it compares modes and has no
      * word for them.
      */
     public List<ReadMode> unnamed() {
@@ -88,6 +89,7 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
     /** A closed loop is there to saturate the store, so it does not share it with weaker isolation levels. */
     private boolean isChecked(ReadMode mode) {
         return mode.guarantee().impliesLinearizability()
+|| (mode.guarantee() == Guarantee.READ_AFTER_WRITE && !isOfTransactions())
                 || (isOfTransactions()
                         && firstReader().orElseThrow().rate() > 0
                         && scenario.workload().kind().isRequiredBy(mode.guarantee()));

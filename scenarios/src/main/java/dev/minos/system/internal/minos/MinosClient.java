@@ -1,5 +1,6 @@
 package dev.minos.system.internal.minos;
 
+import dev.minos.system.internal.spi.Sends;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -93,7 +94,10 @@ public final class MinosClient implements SystemClient {
             if (answer.status() != 307 || location == null) {
                 return answer;
             }
-            URI target = URI.create(location);
+            if (hop < MOST_REDIRECTS) {
+Sends.redirected("HTTP 307", answer.headers().getOrDefault("minos-node", home));
+}
+URI target = URI.create(location);
             address = HttpExchange.addressOf(target, resolver);
             http.setPath(target.getRawPath() + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery()));
         }

@@ -27,6 +27,8 @@ peers: {each: '{id}={raft}'}
 # init: [your-init-program, '--config={home}/app.conf']
 # If the first node must be told to form a cluster before the others start:
 # init-cluster: [your-admin-program, '--server={http}', init]
+# If each start of a node must be followed by a command:
+# after-start: [your-admin-program, '--server={http}', unseal]
 
 # To test a running cluster (docs/guides/running-cluster.md), replace `command` and `peers` by:
 # endpoints: {n1: '127.0.0.1:8001', n2: '127.0.0.1:8002', n3: '127.0.0.1:8003'}

@@ -1,5 +1,7 @@
 package dev.minos.system.described.internal.driver;
 
+import java.util.Objects;
+import dev.minos.system.internal.spi.StartLimit;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.ReadMode;
@@ -17,7 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The part of a system that follows from its file and driver. An implementation adds how the nodes run and fail. */
-public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes {
+public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes, StartLimit {
     /** Not API. */
     StoreAccess access();
 
@@ -28,7 +30,12 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
     }
 
     @Override
-    default String name() {
+default Duration startWithin(Duration usual) {
+return Objects.requireNonNullElse(access().description().checks().startWithin(), usual);
+}
+
+@Override
+default String name() {
         return access().description().name();
     }
 

@@ -1,5 +1,7 @@
 package dev.minos.system.described.internal.driver;
 
+import java.util.stream.Collectors;
+import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.fault.RaftControl;
 import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
@@ -39,9 +41,10 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
             StringBuilder logged = new StringBuilder();
             for (String node : system.isExternal() ? List.<String>of() : system.nodes()) {
                 Path home = system.cluster().process(node).log().resolveSibling("");
-                LoggedException.of(node, home, system.logRules()).ifPresent(text -> logged.append(text + "\n"));
+                logged.append(store.nodes().masked(LoggedErrors.of(node, home)));
+LoggedException.of(node, home, system.logRules()).ifPresent(text -> logged.append("\n  " + text));
             }
-            throw new DescriptionMismatchException(logged + e.getMessage());
+            throw new DescriptionMismatchException(e.getMessage() + logged);
         }
     }
 
@@ -69,13 +72,18 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
 
     @Override
     public boolean creates() {
-        return store.driver().creates();
+        return store.driver().creates() && !isLeftOut(Capability.CAS);
     }
 
     @Override
     public Set<Capability> capabilities() {
-        return store.driver().capabilities();
-    }
+        return store.driver().capabilities().stream().filter(capability -> !isLeftOut(capability)).collect(Collectors.toSet());
+}
+
+/** Whether the file describes a request, but its key {@code capabilities} omits it. */
+private boolean isLeftOut(Capability capability) {
+return store.driver().capabilities().contains(capability) && !store.description().capabilities().contains(capability);
+}
 
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
@@ -84,7 +92,7 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
 
     @Override
     public @Nullable RaftControl membership() {
-        return system.cluster().raft();
+        return isLeftOut(Capability.MEMBERSHIP) ? null : system.cluster().raft();
     }
 
     @Override

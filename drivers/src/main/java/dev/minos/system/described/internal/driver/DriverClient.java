@@ -15,15 +15,20 @@ public interface DriverClient extends SystemClient {
             return new Completion(exchange.reply(), () -> exchange);
         }
 
-        /** For a request that the file does not describe, and that was therefore not sent. */
+        
         /** A definite failure: the request never left the client. */
         public static Completion notSent(Request request, String node, String location, IOException why) {
-            String error = "not sent: " + why.getMessage();
+            return failed(request, node, location, "not sent: " + why.getMessage());
+}
+
+/** The same with the whole error. */
+public static Completion failed(Request request, String node, String location, String error) {
             Exchange.Response none = Exchange.Response.none(error);
             return of(new Exchange(request, node, location, "nothing", none, null, Reply.fail(error, null)));
         }
 
-        public static Completion unsupported(Request request, String node) {
+        /** For a request that the file does not describe, and that was therefore not sent. */
+public static Completion unsupported(Request request, String node) {
             return of(Exchange.unsupported(request, node));
         }
     }

@@ -93,9 +93,9 @@ public final class Fields {
     public static Template checked(YamlMap yaml, String key, String text, List<String> names) {
         Template template = new Template(text);
         for (String name : template.names()) {
-            if (!names.contains(name)) {
-                throw yaml.mistake(
-                        key, "The placeholder '{" + name + "}' is not available here." + suggestion(name, names));
+            if (!names.contains(name) && !Template.mayBeText(name)) {
+throw yaml.mistake(
+key, "The placeholder '{" + name + "}' is not available here." + suggestion(name, names));
             }
         }
         for (String form : template.forms()) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * are braces, so a body of JSON is written as it is.
  */
 public record Template(String text) {
-    private static final Pattern PLACE = Pattern.compile("\\{([a-z-]+)(?:\\|([a-z0-9]+))?}");
+    private static final Pattern PLACE = Pattern.compile("\\{([a-z-][a-z0-9-]*)(?:\\|([a-z0-9]+))?}");
     private static final Map<String, UnaryOperator<String>> FORMS = Map.of(
             "base64", value -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)),
             "url", value -> URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"),
@@ -33,7 +33,12 @@ public record Template(String text) {
 
     public static final List<String> FORM_NAMES = List.of("base64", "json", "url");
 
-    /** The names that it uses. */
+    /** A word with a digit, such as {@code s3}, is a placeholder only where it has a value. Released files have it as text. */
+public static boolean mayBeText(String name) {
+return name.chars().anyMatch(Character::isDigit);
+}
+
+/** The names that it uses. */
     public List<String> names() {
         return PLACE.matcher(text).results().map(match -> match.group(1)).toList();
     }
@@ -67,8 +72,11 @@ public record Template(String text) {
                 continue;
             }
             String value = values.get(matcher.group(1));
-            if (value == null) {
-                throw new IllegalArgumentException("'" + matcher.group() + "' has no value here");
+            if (value == null && mayBeText(matcher.group(1))) {
+continue;
+}
+if (value == null) {
+throw new IllegalArgumentException("'" + matcher.group() + "' has no value here");
             }
             String form = matcher.group(2);
             UnaryOperator<String> inForm = form == null ? UnaryOperator.identity() : FORMS.get(form);

@@ -32,7 +32,8 @@ public final class LaunchReader {
             "files",
             "init",
             "init-cluster",
-            "processes",
+"after-start",
+"processes",
             "rejoin",
             "program",
             "requires",
@@ -48,7 +49,9 @@ public final class LaunchReader {
             "stop",
             ElectionTimeout.KEY);
 
-    private static final int MOST_NODES = 15;
+    public static final String START_WITHIN = "start-within";
+
+private static final int MOST_NODES = 15;
 
     private LaunchReader() {}
 
@@ -123,9 +126,13 @@ public final class LaunchReader {
         return nodes;
     }
 
-    /** Reads {@code ready}, {@code leads} and {@code init-cluster}. */
+    /** Reads {@code ready}, {@code leads}, {@code init-cluster}, {@code after-start} and {@code start-within}. */
     public static Checks checks(YamlMap yaml, List<String> names) {
-        return new Checks(check(yaml, "ready", names), check(yaml, "leads", names), check(yaml, "init-cluster", names));
+        Duration within = yaml.has(START_WITHIN) ? yaml.duration(START_WITHIN) : null;
+if (within != null && (within.toSeconds() < 1 || within.compareTo(Duration.ofHours(1)) > 0)) {
+throw yaml.mistake(START_WITHIN, "'" + START_WITHIN + "' must be between 1s and 1h.");
+}
+return new Checks(check(yaml, "ready", names), check(yaml, "leads", names), check(yaml, "init-cluster", names), check(yaml, "after-start", names), within);
     }
 
     private static Checks.@Nullable Check check(YamlMap yaml, String key, List<String> names) {

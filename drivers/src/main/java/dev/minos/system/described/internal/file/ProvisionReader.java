@@ -38,7 +38,7 @@ final class ProvisionReader {
         ConfigFile file = new ConfigFile(name, files.text(name));
         for (Template template : file.templates()) {
             for (String used : template.names()) {
-                if (!names.contains(used)) {
+                if (!names.contains(used) && !Template.mayBeText(used)) {
                     throw files.mistake(
                             name,
                             "The placeholder '{" + used + "}' is not available here." + Suggestion.of(used, names)

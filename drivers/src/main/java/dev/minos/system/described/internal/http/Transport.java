@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.http;
 
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.history.Outcome;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
@@ -161,7 +162,10 @@ final class Transport implements AutoCloseable {
                     return new Call(hop, response, rule, ResponseRule.unreadable(request, e, node));
                 }
             }
-            hop = new Hop(hop.ask(), hop.values(), redirect.target(), redirect.path());
+            if (redirects < MOST_REDIRECTS) {
+Sends.redirected("HTTP " + answer.status(), nameOf(hop.target()));
+}
+hop = new Hop(hop.ask(), hop.values(), redirect.target(), redirect.path());
         }
         return unanswered(hop, Reply.fail("too many redirects", home));
     }

@@ -22,6 +22,7 @@ final class Attempt {
     private final List<Sent> sent = new ArrayList<>();
     private Stage stage = Stage.CONNECTING;
     private boolean isAbandoned;
+private boolean hasBegun;
 
     private record Sent(Sql sql, Map<String, ?> values) {}
 
@@ -48,7 +49,13 @@ final class Attempt {
             throw timeout();
         }
         stage = next;
-    }
+hasBegun = true;
+}
+
+/** False if the connection's thread has not even tried to connect for it. */
+synchronized boolean hasBegun() {
+return hasBegun;
+}
 
     /** File and line of the last statement; null before the first. */
     synchronized @Nullable String location() {

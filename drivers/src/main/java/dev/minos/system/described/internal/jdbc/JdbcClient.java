@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.jdbc;
 
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -122,7 +123,10 @@ final class JdbcClient implements DriverClient {
             if (request.changes() && attempt.stage() != Stage.CONNECTING && ErrorRules.isSilence(e)) {
                 unanswered.add();
             }
-            return new Result(attempt, driver.errors().reply(request, attempt.stage(), e, driver.text(e), node), e);
+            Reply reply = attempt.hasBegun()
+? driver.errors().reply(request, attempt.stage(), e, driver.text(e), node)
+: Reply.fail(Sends.withheld(driver.text(e)), null);
+return new Result(attempt, reply, e);
         }
     }
 

@@ -10,11 +10,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that run on this machine; null where not given. The first two override the driver's status. */
+/** The commands that run on this machine; null where not given. The first two override the driver's status. With them, the time that a start may take. */
 public record Checks(
         @Nullable Check ready,
         @Nullable Check leads,
-        @Nullable Check initCluster) {
+        @Nullable Check initCluster,
+@Nullable Check afterStart,
+@Nullable Duration startWithin) {
     /** @param location its file and line */
     public record Check(String key, List<Template> command, String location) {
         /** With {@code --hosts} it runs on another machine than the nodes. */
@@ -29,7 +31,7 @@ public record Checks(
     }
 
     public List<Check> all() {
-        return Stream.of(ready, leads, initCluster).filter(Objects::nonNull).toList();
+        return Stream.of(ready, leads, initCluster, afterStart).filter(Objects::nonNull).toList();
     }
 
     /** Repeats {@code init-cluster} until it succeeds or a node has crashed. The node need not listen yet. */

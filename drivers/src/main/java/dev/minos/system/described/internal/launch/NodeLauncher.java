@@ -55,7 +55,8 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             Path home,
             Path data,
             @Nullable Disk disk,
-            Processes processes) {}
+            Processes processes,
+Runnable beforeEachStart) {}
 
     public NodeLauncher(Launch launch, Site site, Map<String, String> values, Map<String, String> nodeOptions)
             throws SystemFileException {
@@ -121,8 +122,9 @@ public final class NodeLauncher implements ProcessGroup.Starter {
         Map<String, NodeProcess> processes = new LinkedHashMap<>();
         processes.put("command", process(launch.stop().around(command(joins, current)), onExit));
         launch.processes().forEach((name, words) -> processes.put(name, process(fill(words, current), onExit)));
-        return processes;
-    }
+        site.beforeEachStart().run();
+return processes;
+}
 
     @Override
     public GracefulStop gracefulStop() {

@@ -1,5 +1,7 @@
 package dev.minos.system.described.internal.launch;
 
+import java.util.concurrent.locks.LockSupport;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
@@ -29,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Statuses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final Checks checks;
+    private static final Duration AFTER_START_PATIENCE = Duration.ofSeconds(30);
+private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
+
+private final Checks checks;
     private final @Nullable Launch launch;
     private final Connector connector;
     private final boolean asksDriver;
@@ -38,7 +43,10 @@ public final class Statuses implements AutoCloseable {
     /** How each command ended the last time, by key and node. */
     private final Map<String, String> lastRuns = new ConcurrentHashMap<>();
 
-    private @Nullable ProcessGuard guard;
+    /** By node, the start whose {@code after-start} has not succeeded yet. */
+private final Map<String, Object> unfinishedStarts = new ConcurrentHashMap<>();
+
+private @Nullable ProcessGuard guard;
     private boolean closed;
 
     /** @param launch null for an external cluster */
@@ -66,7 +74,36 @@ public final class Statuses implements AutoCloseable {
                 : status;
     }
 
-    private NodeStatus reported(String node) throws IOException {
+    /**
+     * The node is about to start, and is not ready until {@code after-start} has succeeded. That is repeated in the
+     * background, because it may need the other nodes, or {@code init-cluster}.
+     */
+public void starting(String node) {
+Checks.Check command = checks.afterStart();
+if (command == null) {
+return;
+}
+Object start = new Object();
+lastRuns.remove(command.key() + " " + node);
+unfinishedStarts.put(node, start);
+Threads.start("minos-after-start-" + node, () -> {
+while (start.equals(unfinishedStarts.get(node))) {
+LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());
+try {
+if (start.equals(unfinishedStarts.get(node)) && nodes.isRunning(node) && succeeds(command, node, AFTER_START_PATIENCE)) {
+unfinishedStarts.remove(node, start);
+}
+} catch (IOException e) {
+// The node's status says so, and the command is repeated.
+}
+}
+});
+}
+
+private NodeStatus reported(String node) throws IOException {
+if (unfinishedStarts.containsKey(node) && nodes.isRunning(node)) {
+throw new IOException("'after-start' " + lastRuns.getOrDefault("after-start " + node, "has not ended yet"));
+}
         Checks.Check ready = checks.ready();
         Checks.Check leads = checks.leads();
         if (ready == null && leads == null) {
@@ -76,12 +113,12 @@ public final class Statuses implements AutoCloseable {
             throw new IOException("is not running");
         }
         NodeStatus told = asksDriver ? connector.status(node) : new NodeStatus(node, "node", null, 0, 0, 0, false);
-        boolean isReady = ready == null ? told.ready() : succeeds(ready, node);
+        boolean isReady = ready == null ? told.ready() : succeeds(ready, node, PATIENCE);
         if (leads == null) {
             return new NodeStatus(
                     node, told.role(), told.leader(), told.term(), told.commit(), told.applied(), isReady);
         }
-        boolean isLeader = succeeds(leads, node);
+        boolean isLeader = succeeds(leads, node, PATIENCE);
         return new NodeStatus(
                 node,
                 isLeader ? "leader" : "follower",
@@ -125,10 +162,10 @@ public final class Statuses implements AutoCloseable {
         return lines.toString();
     }
 
-    private boolean succeeds(Checks.Check check, String node) throws IOException {
+    private boolean succeeds(Checks.Check check, String node, Duration patience) throws IOException {
         String key = check.key() + " " + node;
         try {
-            Commands.Result exit = execute(check, nodes.values(node), PATIENCE);
+            Commands.Result exit = execute(check, nodes.values(node), patience);
             lastRuns.put(key, text(exit));
             return exit.code() == 0;
         } catch (IOException e) {
@@ -198,6 +235,7 @@ public final class Statuses implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+unfinishedStarts.clear();
         if (guard != null) {
             guard.close();
         }

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.launch;
 
+import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.Port;
@@ -28,7 +29,8 @@ public final class Symptoms {
                         + "); a node must listen on {host}, at {" + port.name() + "-port}");
             }
         }
-        LoggedException.of(node, home, LogRules.general()).ifPresent(text -> lines.append("\n  " + text));
+        lines.append(LoggedErrors.of(node, home));
+LoggedException.of(node, home, LogRules.general()).ifPresent(text -> lines.append("\n  " + text));
         return lines + "\n  " + node + ": end of node.log: " + Excerpt.of(new NodeOutput(home).lastWords());
     }
 

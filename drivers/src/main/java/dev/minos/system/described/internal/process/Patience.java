@@ -1,5 +1,7 @@
 package dev.minos.system.described.internal.process;
 
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +18,10 @@ final class Patience {
     private static final int FIRST_FACTOR = 4;
 
     private final Duration init;
-    /** By type: how long the latest first request took to succeed, and until there is one, the longest futile wait. */
+    /**
+     * By type: how long the fastest first request took to succeed, and until there is one, the longest futile wait. A
+     * slower one may have waited for the store, and would keep every later client idle for a multiple of that outage.
+     */
     private final Map<String, Duration> took = new HashMap<>();
 
     private final Map<String, Duration> waited = new HashMap<>();
@@ -46,7 +51,7 @@ final class Patience {
     }
 
     synchronized void succeeded(String type, Duration duration) {
-        took.put(type, duration);
+        took.merge(type, duration, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     synchronized void missed(String type, Duration duration) {

@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.process;
 
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.internal.message.Lines;
 import java.io.IOException;
 import java.util.List;
@@ -39,7 +40,9 @@ final class ProgramException extends IOException {
 
     /** For a history. */
     String reason() {
-        return kind == Kind.SILENT ? "timeout" : (wasSent ? "" : "not sent: ") + "the client program " + getMessage();
+        String what = "the client program " + getMessage();
+// A program may exit as it starts because the store is down.
+return kind == Kind.SILENT ? "timeout" : wasSent ? what : kind == Kind.EXITED ? "not sent: " + what : Sends.withheld(what);
     }
 
     /** One line, with the end of stderr. */

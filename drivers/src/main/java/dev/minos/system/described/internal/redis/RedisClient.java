@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.redis;
 
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.described.internal.driver.DriverClient;
@@ -38,10 +39,11 @@ record RedisClient(
             Completion completion = attempt(request, commands, conversation, server);
             redirect = conversation.redirect(request);
             String next = redirect == null ? null : links.destination(server, redirect);
-            if (next == null || redirects == MAX_REDIRECTS || System.nanoTime() - deadline >= 0) {
+if (redirect == null || next == null || redirects == MAX_REDIRECTS || System.nanoTime() - deadline >= 0) {
                 return completion;
             }
-            server = next;
+            Sends.redirected(redirect.isAsk() ? "ASK" : "MOVED", server);
+server = next;
         }
     }
 

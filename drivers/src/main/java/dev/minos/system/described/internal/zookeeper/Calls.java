@@ -1,5 +1,6 @@
 package dev.minos.system.described.internal.zookeeper;
 
+import dev.minos.system.internal.spi.Sends;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ final class Calls {
     private final List<Supplier<String>> sent = new ArrayList<>();
     private final List<Result> received = new ArrayList<>();
     private boolean mayHaveChanged;
+private Code latestChange = Code.OK;
 
     /** @param results one for each operation, if the call succeeded */
     record Result(Code code, List<OpResult> results) {
@@ -126,8 +128,12 @@ final class Calls {
     /** Operations that change keys, all or none. */
     Result change(List<Op> operations) throws Stop {
         requireTime();
-        mayHaveChanged = true;
-        Result result = multi(operations);
+        if (latestChange != Code.OK) {
+Sends.again("'" + latestChange + "'", null);
+}
+mayHaveChanged = true;
+Result result = multi(operations);
+latestChange = result.code();
         mayHaveChanged = !errors.hadNoEffect(result.code());
         return okOrConflict(result);
     }

@@ -1,5 +1,7 @@
 package dev.minos.system.described.internal.zookeeper;
 
+import java.util.concurrent.TimeoutException;
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.described.internal.driver.DriverClient;
@@ -54,13 +56,16 @@ final class ZooKeeperClient implements DriverClient {
         }
         long deadline = System.nanoTime() + timeout.toNanos();
         isIdle = false;
-        Session current;
-        Calls calls;
+        boolean isEarlierSession = session != null && !session.isLost();
+Session current;
+Calls calls;
         try {
             current = session();
             calls = new Calls(current.await(deadline), driver.errors(), deadline);
         } catch (IOException e) {
-            return Completion.notSent(request, node, driver.location(), e);
+            return isEarlierSession && e.getCause() instanceof TimeoutException
+? Completion.failed(request, node, driver.location(), Sends.withheld("its session was still opening"))
+: Completion.notSent(request, node, driver.location(), e);
         }
         try {
             String mode = request.mode();
