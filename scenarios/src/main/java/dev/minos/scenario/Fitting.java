@@ -1,6 +1,5 @@
 package dev.minos.scenario;
 
-import dev.minos.system.Guarantee;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
@@ -16,6 +15,7 @@ import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.fit.Leaderless;
 import dev.minos.scenario.internal.fit.ModeMapping;
 import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.SystemFactory;
@@ -368,8 +368,10 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                 throw new UnfitException(scenario.name()
                         + " would have no expectation: none of its reads is in a mode that claims linearizability");
             }
-            leftOut.add("a mode that must be linearizable (violations" + (mapping.modes().stream().anyMatch(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE)
-? " fail the run only if they break read-after-write)" : " are reported and do not fail the run)"));
+            leftOut.add("a mode that must be linearizable (violations"
+                    + (mapping.modes().stream().anyMatch(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE)
+                            ? " fail the run only if they break read-after-write)"
+                            : " are reported and do not fail the run)"));
         }
         return expectations;
     }

@@ -1,6 +1,5 @@
 package dev.minos.system.described;
 
-import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
@@ -29,6 +28,7 @@ import dev.minos.system.described.internal.launch.Symptoms;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
+import dev.minos.system.internal.spi.LoggedErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
                     Files.createDirectories(directory(node)),
                     disk(node),
                     (command, environment, onExit) -> newProcess(node, command, environment, onExit),
-() -> starting(node));
+                    () -> starting(node));
             NodeLauncher launcher = new NodeLauncher(launch, site, valuesAt(node, nodes), nodeOptions);
             launchers.put(node, launcher);
             prepare(node, onExit -> new ProcessGroup(node, home(node).resolve("node.log"), launcher, onExit));
@@ -167,10 +167,10 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
     }
 
     private void starting(String node) {
-statuses.starting(node);
-}
+        statuses.starting(node);
+    }
 
-private NodeLauncher launcher(String node) {
+    private NodeLauncher launcher(String node) {
         return Objects.requireNonNull(launchers.get(node), node);
     }
 
@@ -194,10 +194,13 @@ private NodeLauncher launcher(String node) {
     @Override
     protected void whileNotReady() throws IOException {
         try {
-statuses.whileNotReady(started());
-} catch (DescriptionMismatchException e) {
-throw new DescriptionMismatchException(e.getMessage() + nodes().stream().map(node -> LoggedErrors.of(node, home(node))).collect(Collectors.joining()));
-}
+            statuses.whileNotReady(started());
+        } catch (DescriptionMismatchException e) {
+            throw new DescriptionMismatchException(e.getMessage()
+                    + nodes().stream()
+                            .map(node -> LoggedErrors.of(node, home(node)))
+                            .collect(Collectors.joining()));
+        }
         if (untoldPort != null && System.nanoTime() - createdNanos > PORT_PATIENCE.toNanos()) {
             throw new DescriptionMismatchException(launch.location()
                     + ": The nodes are never told their port, which Minos picks. Pass {" + untoldPort.name()

@@ -289,7 +289,7 @@ public final class SystemDescription {
     }
 
     /** Not API. */
-public Checks checks() {
+    public Checks checks() {
         return checks;
     }
 

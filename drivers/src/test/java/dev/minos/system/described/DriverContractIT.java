@@ -141,7 +141,8 @@ final class DriverContractIT {
 
     /** The node is a process that does nothing, and the stand-in takes its port. */
     private RunResult run(String driver, StandInServer server, String condition) throws Exception {
-        SystemDescription description = SystemFile.parse(driver + ".yaml", """
+        SystemDescription description =
+                SystemFile.parse(driver + ".yaml", """
                 name: stand-in
                 description: A map that misbehaves.
                 command: [sleep, 600]

@@ -343,7 +343,6 @@ final class LaunchIT {
         }
     }
 
-
     @Test
     void aCommandFollowsEachStartAndTheNodeIsNotReadyBeforeItSucceeds() throws Exception {
         try (DescribedSystem system = system(2, SERVER + """
@@ -394,5 +393,4 @@ final class LaunchIT {
             assertEquals(system.httpOf("n1").getPort() + " {t1} {{t1}} {3}", read("n1/ports"));
         }
     }
-
 }

@@ -151,9 +151,11 @@ final class StandInServer implements AutoCloseable {
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             JsonNode request = json.readTree(line);
             Response response = request.has("key")
-                    ? store.serve(request.path("key").asText(), request.path("value").textValue())
+                    ? store.serve(
+                            request.path("key").asText(), request.path("value").textValue())
                     : new Response(Behaviour.SERVE, null);
-            ObjectNode body = json.createObjectNode().put("in_reply_to", request.path("msg_id").asLong());
+            ObjectNode body = json.createObjectNode()
+                    .put("in_reply_to", request.path("msg_id").asLong());
             if (response.kind() == Behaviour.SERVE) {
                 body.put("type", request.path("type").asText() + "_ok").put("value", response.value());
             } else {

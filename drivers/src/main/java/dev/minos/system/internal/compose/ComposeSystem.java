@@ -1,6 +1,5 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.system.internal.spi.StartLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Network;
@@ -14,6 +13,7 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
+import dev.minos.system.internal.spi.StartLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -126,7 +126,8 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
     @Override
     public final void start(Duration patience) throws IOException, InterruptedException {
         project.create(layout.instances());
-        long deadline = System.nanoTime() + StartLimit.of(this, patience.multipliedBy(SLOWER_START)).toNanos();
+        long deadline = System.nanoTime()
+                + StartLimit.of(this, patience.multipliedBy(SLOWER_START)).toNanos();
         List<Container> waiting = new ArrayList<>(containers.values());
         for (Container container : waiting) {
             String name = container.instance().service().name();
@@ -143,7 +144,8 @@ public abstract class ComposeSystem implements SystemUnderTest, Cluster {
                                 + waiting.get(0).instance().service().dependencies())
                 .await(() -> startNext(waiting, healthy), deadline);
         // Health checks may have used up most of the time.
-        deadline = System.nanoTime() + StartLimit.of(this, patience.multipliedBy(SLOWER_START)).toNanos();
+        deadline = System.nanoTime()
+                + StartLimit.of(this, patience.multipliedBy(SLOWER_START)).toNanos();
         startup(() -> {}, () -> "a post_start hook is still running").await(this::arePrepared, deadline);
         startup(this::whileNotReady, this::states).await(this::isReady, deadline);
         served = true;

@@ -73,7 +73,8 @@ final class MachineLoadTest {
                     found.sentences(Effect.UNTESTED).get(0).endsWith("12 times slower than when idle"),
                     found::toString);
             assertTrue(isUnknownFromOverload(found));
-            assertTrue(isUnknownFromOverload(new Stalls(List.of(), found.with(Effect.UNTESTED), List.of(), 0, true).notes()));
+            assertTrue(isUnknownFromOverload(
+                    new Stalls(List.of(), found.with(Effect.UNTESTED), List.of(), 0, true).notes()));
             assertFalse(isUnknownFromOverload(found.and(Effect.STORE_FAILED.of(LATE.reason()))));
         }
     }

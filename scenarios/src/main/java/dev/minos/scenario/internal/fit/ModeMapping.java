@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.fit;
 
-import dev.minos.system.Guarantee;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public record ModeMapping(Scenario scenario, List<ReadMode> modes, boolean isBui
     /** A closed loop is there to saturate the store, so it does not share it with weaker isolation levels. */
     private boolean isChecked(ReadMode mode) {
         return mode.guarantee().impliesLinearizability()
-|| (mode.guarantee() == Guarantee.READ_AFTER_WRITE && !isOfTransactions())
+                || (mode.guarantee() == Guarantee.READ_AFTER_WRITE && !isOfTransactions())
                 || (isOfTransactions()
                         && firstReader().orElseThrow().rate() > 0
                         && scenario.workload().kind().isRequiredBy(mode.guarantee()));

@@ -1,6 +1,5 @@
 package dev.minos.system.internal.minos;
 
-import dev.minos.system.internal.spi.Sends;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +10,7 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.minos.MinosTransaction.Commit;
 import dev.minos.system.internal.minos.MinosTransaction.Form;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -95,9 +95,9 @@ public final class MinosClient implements SystemClient {
                 return answer;
             }
             if (hop < MOST_REDIRECTS) {
-Sends.redirected("HTTP 307", answer.headers().getOrDefault("minos-node", home));
-}
-URI target = URI.create(location);
+                Sends.redirected("HTTP 307", answer.headers().getOrDefault("minos-node", home));
+            }
+            URI target = URI.create(location);
             address = HttpExchange.addressOf(target, resolver);
             http.setPath(target.getRawPath() + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery()));
         }

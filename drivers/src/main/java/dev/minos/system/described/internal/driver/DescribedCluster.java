@@ -1,7 +1,5 @@
 package dev.minos.system.described.internal.driver;
 
-import java.util.Objects;
-import dev.minos.system.internal.spi.StartLimit;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.ReadMode;
@@ -11,10 +9,12 @@ import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.preflight.Probeable;
+import dev.minos.system.internal.spi.StartLimit;
 import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -30,12 +30,12 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
     }
 
     @Override
-default Duration startWithin(Duration usual) {
-return Objects.requireNonNullElse(access().description().checks().startWithin(), usual);
-}
+    default Duration startWithin(Duration usual) {
+        return Objects.requireNonNullElse(access().description().checks().startWithin(), usual);
+    }
 
-@Override
-default String name() {
+    @Override
+    default String name() {
         return access().description().name();
     }
 

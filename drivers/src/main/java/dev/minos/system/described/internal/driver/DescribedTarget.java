@@ -1,7 +1,5 @@
 package dev.minos.system.described.internal.driver;
 
-import java.util.stream.Collectors;
-import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.fault.RaftControl;
 import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
@@ -14,6 +12,7 @@ import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Exchange;
 import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.preflight.ProbeTarget;
+import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.system.internal.startup.LoggedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public record DescribedTarget(StoreAccess store, SystemUnderTest system, Boolean
             for (String node : system.isExternal() ? List.<String>of() : system.nodes()) {
                 Path home = system.cluster().process(node).log().resolveSibling("");
                 logged.append(store.nodes().masked(LoggedErrors.of(node, home)));
-LoggedException.of(node, home, system.logRules()).ifPresent(text -> logged.append("\n  " + text));
+                LoggedException.of(node, home, system.logRules()).ifPresent(text -> logged.append("\n  " + text));
             }
             throw new DescriptionMismatchException(e.getMessage() + logged);
         }
@@ -77,13 +77,16 @@ LoggedException.of(node, home, system.logRules()).ifPresent(text -> logged.appen
 
     @Override
     public Set<Capability> capabilities() {
-        return store.driver().capabilities().stream().filter(capability -> !isLeftOut(capability)).collect(Collectors.toSet());
-}
+        return store.driver().capabilities().stream()
+                .filter(capability -> !isLeftOut(capability))
+                .collect(Collectors.toSet());
+    }
 
-/** Whether the file describes a request, but its key {@code capabilities} omits it. */
-private boolean isLeftOut(Capability capability) {
-return store.driver().capabilities().contains(capability) && !store.description().capabilities().contains(capability);
-}
+    /** Whether the file describes a request, but its key {@code capabilities} omits it. */
+    private boolean isLeftOut(Capability capability) {
+        return store.driver().capabilities().contains(capability)
+                && !store.description().capabilities().contains(capability);
+    }
 
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {

@@ -15,20 +15,19 @@ public interface DriverClient extends SystemClient {
             return new Completion(exchange.reply(), () -> exchange);
         }
 
-        
         /** A definite failure: the request never left the client. */
         public static Completion notSent(Request request, String node, String location, IOException why) {
             return failed(request, node, location, "not sent: " + why.getMessage());
-}
+        }
 
-/** The same with the whole error. */
-public static Completion failed(Request request, String node, String location, String error) {
+        /** The same with the whole error. */
+        public static Completion failed(Request request, String node, String location, String error) {
             Exchange.Response none = Exchange.Response.none(error);
             return of(new Exchange(request, node, location, "nothing", none, null, Reply.fail(error, null)));
         }
 
         /** For a request that the file does not describe, and that was therefore not sent. */
-public static Completion unsupported(Request request, String node) {
+        public static Completion unsupported(Request request, String node) {
             return of(Exchange.unsupported(request, node));
         }
     }

@@ -94,8 +94,8 @@ public final class Fields {
         Template template = new Template(text);
         for (String name : template.names()) {
             if (!names.contains(name) && !Template.mayBeText(name)) {
-throw yaml.mistake(
-key, "The placeholder '{" + name + "}' is not available here." + suggestion(name, names));
+                throw yaml.mistake(
+                        key, "The placeholder '{" + name + "}' is not available here." + suggestion(name, names));
             }
         }
         for (String form : template.forms()) {

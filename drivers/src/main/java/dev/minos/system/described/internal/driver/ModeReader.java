@@ -30,7 +30,8 @@ public final class ModeReader {
                         .toList());
         return reads.keys().stream()
                 .map(name -> mode(reads, name, standard))
-                .sorted(Comparator.comparing(ReadMode::role).thenComparing(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE))
+                .sorted(Comparator.comparing(ReadMode::role)
+                        .thenComparing(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE))
                 .toList();
     }
 
@@ -66,6 +67,9 @@ public final class ModeReader {
         }
         return Role.referredToBy(name)
                 .filter(role -> role != Role.LEADER_LOCAL)
-                .orElse(guarantee.impliesLinearizability() || guarantee == Guarantee.READ_AFTER_WRITE ? Role.STRONGEST : Role.OTHER);
+                .orElse(
+                        guarantee.impliesLinearizability() || guarantee == Guarantee.READ_AFTER_WRITE
+                                ? Role.STRONGEST
+                                : Role.OTHER);
     }
 }

@@ -34,11 +34,11 @@ public record Template(String text) {
     public static final List<String> FORM_NAMES = List.of("base64", "json", "url");
 
     /** A word with a digit, such as {@code s3}, is a placeholder only where it has a value. Released files have it as text. */
-public static boolean mayBeText(String name) {
-return name.chars().anyMatch(Character::isDigit);
-}
+    public static boolean mayBeText(String name) {
+        return name.chars().anyMatch(Character::isDigit);
+    }
 
-/** The names that it uses. */
+    /** The names that it uses. */
     public List<String> names() {
         return PLACE.matcher(text).results().map(match -> match.group(1)).toList();
     }
@@ -73,10 +73,10 @@ return name.chars().anyMatch(Character::isDigit);
             }
             String value = values.get(matcher.group(1));
             if (value == null && mayBeText(matcher.group(1))) {
-continue;
-}
-if (value == null) {
-throw new IllegalArgumentException("'" + matcher.group() + "' has no value here");
+                continue;
+            }
+            if (value == null) {
+                throw new IllegalArgumentException("'" + matcher.group() + "' has no value here");
             }
             String form = matcher.group(2);
             UnaryOperator<String> inForm = form == null ? UnaryOperator.identity() : FORMS.get(form);

@@ -32,8 +32,8 @@ public final class LaunchReader {
             "files",
             "init",
             "init-cluster",
-"after-start",
-"processes",
+            "after-start",
+            "processes",
             "rejoin",
             "program",
             "requires",
@@ -51,7 +51,7 @@ public final class LaunchReader {
 
     public static final String START_WITHIN = "start-within";
 
-private static final int MOST_NODES = 15;
+    private static final int MOST_NODES = 15;
 
     private LaunchReader() {}
 
@@ -129,10 +129,15 @@ private static final int MOST_NODES = 15;
     /** Reads {@code ready}, {@code leads}, {@code init-cluster}, {@code after-start} and {@code start-within}. */
     public static Checks checks(YamlMap yaml, List<String> names) {
         Duration within = yaml.has(START_WITHIN) ? yaml.duration(START_WITHIN) : null;
-if (within != null && (within.toSeconds() < 1 || within.compareTo(Duration.ofHours(1)) > 0)) {
-throw yaml.mistake(START_WITHIN, "'" + START_WITHIN + "' must be between 1s and 1h.");
-}
-return new Checks(check(yaml, "ready", names), check(yaml, "leads", names), check(yaml, "init-cluster", names), check(yaml, "after-start", names), within);
+        if (within != null && (within.toSeconds() < 1 || within.compareTo(Duration.ofHours(1)) > 0)) {
+            throw yaml.mistake(START_WITHIN, "'" + START_WITHIN + "' must be between 1s and 1h.");
+        }
+        return new Checks(
+                check(yaml, "ready", names),
+                check(yaml, "leads", names),
+                check(yaml, "init-cluster", names),
+                check(yaml, "after-start", names),
+                within);
     }
 
     private static Checks.@Nullable Check check(YamlMap yaml, String key, List<String> names) {

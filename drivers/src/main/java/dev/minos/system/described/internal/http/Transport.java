@@ -1,6 +1,5 @@
 package dev.minos.system.described.internal.http;
 
-import dev.minos.system.internal.spi.Sends;
 import dev.minos.history.Outcome;
 import dev.minos.system.HttpExchange;
 import dev.minos.system.Reply;
@@ -9,6 +8,7 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -163,9 +163,9 @@ final class Transport implements AutoCloseable {
                 }
             }
             if (redirects < MOST_REDIRECTS) {
-Sends.redirected("HTTP " + answer.status(), nameOf(hop.target()));
-}
-hop = new Hop(hop.ask(), hop.values(), redirect.target(), redirect.path());
+                Sends.redirected("HTTP " + answer.status(), nameOf(hop.target()));
+            }
+            hop = new Hop(hop.ask(), hop.values(), redirect.target(), redirect.path());
         }
         return unanswered(hop, Reply.fail("too many redirects", home));
     }

@@ -1,9 +1,9 @@
 package dev.minos.system.described.internal.http;
 
-import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.system.internal.spi.Sends;
 import java.util.Map;
 import java.util.Objects;
 
@@ -33,8 +33,8 @@ record VersionedCas(HttpApi.Requests requests, RequestTemplate write, String pre
             }
             if (round == MAX_ROUNDS || System.nanoTime() - deadline > 0) {
                 return call.with(Reply.fail("each version that was read was rejected", reply.node()));
-}
-Sends.again("a rejected version", reply.node());
+            }
+            Sends.again("a rejected version", reply.node());
         }
     }
 

@@ -22,7 +22,7 @@ final class Attempt {
     private final List<Sent> sent = new ArrayList<>();
     private Stage stage = Stage.CONNECTING;
     private boolean isAbandoned;
-private boolean hasBegun;
+    private boolean hasBegun;
 
     private record Sent(Sql sql, Map<String, ?> values) {}
 
@@ -49,13 +49,13 @@ private boolean hasBegun;
             throw timeout();
         }
         stage = next;
-hasBegun = true;
-}
+        hasBegun = true;
+    }
 
-/** False if the connection's thread has not even tried to connect for it. */
-synchronized boolean hasBegun() {
-return hasBegun;
-}
+    /** False if the connection's thread has not even tried to connect for it. */
+    synchronized boolean hasBegun() {
+        return hasBegun;
+    }
 
     /** File and line of the last statement; null before the first. */
     synchronized @Nullable String location() {

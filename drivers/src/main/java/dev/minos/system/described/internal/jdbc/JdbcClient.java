@@ -1,6 +1,5 @@
 package dev.minos.system.described.internal.jdbc;
 
-import dev.minos.system.internal.spi.Sends;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -10,6 +9,7 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.jdbc.ErrorRules.Stage;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -124,9 +124,9 @@ final class JdbcClient implements DriverClient {
                 unanswered.add();
             }
             Reply reply = attempt.hasBegun()
-? driver.errors().reply(request, attempt.stage(), e, driver.text(e), node)
-: Reply.fail(Sends.withheld(driver.text(e)), null);
-return new Result(attempt, reply, e);
+                    ? driver.errors().reply(request, attempt.stage(), e, driver.text(e), node)
+                    : Reply.fail(Sends.withheld(driver.text(e)), null);
+            return new Result(attempt, reply, e);
         }
     }
 

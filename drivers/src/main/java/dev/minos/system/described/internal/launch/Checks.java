@@ -15,8 +15,8 @@ public record Checks(
         @Nullable Check ready,
         @Nullable Check leads,
         @Nullable Check initCluster,
-@Nullable Check afterStart,
-@Nullable Duration startWithin) {
+        @Nullable Check afterStart,
+        @Nullable Duration startWithin) {
     /** @param location its file and line */
     public record Check(String key, List<Template> command, String location) {
         /** With {@code --hosts} it runs on another machine than the nodes. */
@@ -31,7 +31,9 @@ public record Checks(
     }
 
     public List<Check> all() {
-        return Stream.of(ready, leads, initCluster, afterStart).filter(Objects::nonNull).toList();
+        return Stream.of(ready, leads, initCluster, afterStart)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Repeats {@code init-cluster} until it succeeds or a node has crashed. The node need not listen yet. */

@@ -56,7 +56,7 @@ public final class NodeLauncher implements ProcessGroup.Starter {
             Path data,
             @Nullable Disk disk,
             Processes processes,
-Runnable beforeEachStart) {}
+            Runnable beforeEachStart) {}
 
     public NodeLauncher(Launch launch, Site site, Map<String, String> values, Map<String, String> nodeOptions)
             throws SystemFileException {
@@ -123,8 +123,8 @@ Runnable beforeEachStart) {}
         processes.put("command", process(launch.stop().around(command(joins, current)), onExit));
         launch.processes().forEach((name, words) -> processes.put(name, process(fill(words, current), onExit)));
         site.beforeEachStart().run();
-return processes;
-}
+        return processes;
+    }
 
     @Override
     public GracefulStop gracefulStop() {

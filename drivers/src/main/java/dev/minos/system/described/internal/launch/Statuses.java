@@ -1,11 +1,10 @@
 package dev.minos.system.described.internal.launch;
 
-import java.util.concurrent.locks.LockSupport;
-import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.described.internal.driver.Connector;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The status of nodes, from the driver and from the commands that override it, which run on this machine. Thread-safe. */
@@ -32,9 +32,9 @@ public final class Statuses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final Duration AFTER_START_PATIENCE = Duration.ofSeconds(30);
-private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
-private final Checks checks;
+    private final Checks checks;
     private final @Nullable Launch launch;
     private final Connector connector;
     private final boolean asksDriver;
@@ -44,9 +44,9 @@ private final Checks checks;
     private final Map<String, String> lastRuns = new ConcurrentHashMap<>();
 
     /** By node, the start whose {@code after-start} has not succeeded yet. */
-private final Map<String, Object> unfinishedStarts = new ConcurrentHashMap<>();
+    private final Map<String, Object> unfinishedStarts = new ConcurrentHashMap<>();
 
-private @Nullable ProcessGuard guard;
+    private @Nullable ProcessGuard guard;
     private boolean closed;
 
     /** @param launch null for an external cluster */
@@ -78,32 +78,34 @@ private @Nullable ProcessGuard guard;
      * The node is about to start, and is not ready until {@code after-start} has succeeded. That is repeated in the
      * background, because it may need the other nodes, or {@code init-cluster}.
      */
-public void starting(String node) {
-Checks.Check command = checks.afterStart();
-if (command == null) {
-return;
-}
-Object start = new Object();
-lastRuns.remove(command.key() + " " + node);
-unfinishedStarts.put(node, start);
-Threads.start("minos-after-start-" + node, () -> {
-while (start.equals(unfinishedStarts.get(node))) {
-LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());
-try {
-if (start.equals(unfinishedStarts.get(node)) && nodes.isRunning(node) && succeeds(command, node, AFTER_START_PATIENCE)) {
-unfinishedStarts.remove(node, start);
-}
-} catch (IOException e) {
-// The node's status says so, and the command is repeated.
-}
-}
-});
-}
+    public void starting(String node) {
+        Checks.Check command = checks.afterStart();
+        if (command == null) {
+            return;
+        }
+        Object start = new Object();
+        lastRuns.remove(command.key() + " " + node);
+        unfinishedStarts.put(node, start);
+        Threads.start("minos-after-start-" + node, () -> {
+            while (start.equals(unfinishedStarts.get(node))) {
+                LockSupport.parkNanos(BETWEEN_ATTEMPTS.toNanos());
+                try {
+                    if (start.equals(unfinishedStarts.get(node))
+                            && nodes.isRunning(node)
+                            && succeeds(command, node, AFTER_START_PATIENCE)) {
+                        unfinishedStarts.remove(node, start);
+                    }
+                } catch (IOException e) {
+                    // The node's status says so, and the command is repeated.
+                }
+            }
+        });
+    }
 
-private NodeStatus reported(String node) throws IOException {
-if (unfinishedStarts.containsKey(node) && nodes.isRunning(node)) {
-throw new IOException("'after-start' " + lastRuns.getOrDefault("after-start " + node, "has not ended yet"));
-}
+    private NodeStatus reported(String node) throws IOException {
+        if (unfinishedStarts.containsKey(node) && nodes.isRunning(node)) {
+            throw new IOException("'after-start' " + lastRuns.getOrDefault("after-start " + node, "has not ended yet"));
+        }
         Checks.Check ready = checks.ready();
         Checks.Check leads = checks.leads();
         if (ready == null && leads == null) {
@@ -235,7 +237,7 @@ throw new IOException("'after-start' " + lastRuns.getOrDefault("after-start " + 
     @Override
     public synchronized void close() {
         closed = true;
-unfinishedStarts.clear();
+        unfinishedStarts.clear();
         if (guard != null) {
             guard.close();
         }

@@ -1,10 +1,10 @@
 package dev.minos.system.described.internal.process;
 
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /**
  * How long the clients of one program may take before they are given up. The first request of a type is slow in a JVM,

@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.process;
 
-import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.internal.message.Lines;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.util.List;
 
@@ -41,8 +41,10 @@ final class ProgramException extends IOException {
     /** For a history. */
     String reason() {
         String what = "the client program " + getMessage();
-// A program may exit as it starts because the store is down.
-return kind == Kind.SILENT ? "timeout" : wasSent ? what : kind == Kind.EXITED ? "not sent: " + what : Sends.withheld(what);
+        // A program may exit as it starts because the store is down.
+        return kind == Kind.SILENT
+                ? "timeout"
+                : wasSent ? what : kind == Kind.EXITED ? "not sent: " + what : Sends.withheld(what);
     }
 
     /** One line, with the end of stderr. */

@@ -1,11 +1,11 @@
 package dev.minos.system.described.internal.redis;
 
-import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.described.internal.driver.DriverClient;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +39,11 @@ record RedisClient(
             Completion completion = attempt(request, commands, conversation, server);
             redirect = conversation.redirect(request);
             String next = redirect == null ? null : links.destination(server, redirect);
-if (redirect == null || next == null || redirects == MAX_REDIRECTS || System.nanoTime() - deadline >= 0) {
+            if (redirect == null || next == null || redirects == MAX_REDIRECTS || System.nanoTime() - deadline >= 0) {
                 return completion;
             }
             Sends.redirected(redirect.isAsk() ? "ASK" : "MOVED", server);
-server = next;
+            server = next;
         }
     }
 

@@ -34,7 +34,7 @@ final class Calls {
     private final List<Supplier<String>> sent = new ArrayList<>();
     private final List<Result> received = new ArrayList<>();
     private boolean mayHaveChanged;
-private Code latestChange = Code.OK;
+    private Code latestChange = Code.OK;
 
     /** @param results one for each operation, if the call succeeded */
     record Result(Code code, List<OpResult> results) {
@@ -129,11 +129,11 @@ private Code latestChange = Code.OK;
     Result change(List<Op> operations) throws Stop {
         requireTime();
         if (latestChange != Code.OK) {
-Sends.again("'" + latestChange + "'", null);
-}
-mayHaveChanged = true;
-Result result = multi(operations);
-latestChange = result.code();
+            Sends.again("'" + latestChange + "'", null);
+        }
+        mayHaveChanged = true;
+        Result result = multi(operations);
+        latestChange = result.code();
         mayHaveChanged = !errors.hadNoEffect(result.code());
         return okOrConflict(result);
     }

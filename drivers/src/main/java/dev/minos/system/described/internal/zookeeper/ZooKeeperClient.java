@@ -1,15 +1,15 @@
 package dev.minos.system.described.internal.zookeeper;
 
-import java.util.concurrent.TimeoutException;
-import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.described.internal.driver.DriverClient;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.zookeeper.ZooKeeperDriver.Barrier;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +57,16 @@ final class ZooKeeperClient implements DriverClient {
         long deadline = System.nanoTime() + timeout.toNanos();
         isIdle = false;
         boolean isEarlierSession = session != null && !session.isLost();
-Session current;
-Calls calls;
+        Session current;
+        Calls calls;
         try {
             current = session();
             calls = new Calls(current.await(deadline), driver.errors(), deadline);
         } catch (IOException e) {
             return isEarlierSession && e.getCause() instanceof TimeoutException
-? Completion.failed(request, node, driver.location(), Sends.withheld("its session was still opening"))
-: Completion.notSent(request, node, driver.location(), e);
+                    ? Completion.failed(
+                            request, node, driver.location(), Sends.withheld("its session was still opening"))
+                    : Completion.notSent(request, node, driver.location(), e);
         }
         try {
             String mode = request.mode();

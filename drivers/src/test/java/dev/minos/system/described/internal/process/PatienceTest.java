@@ -33,8 +33,8 @@ final class PatienceTest {
         patience.missed("read", Duration.ofSeconds(6));
         assertEquals(Duration.ofSeconds(6), patience.forFirst("read"));
         patience.succeeded("read", Duration.ofMillis(2));
-assertEquals(Duration.ofSeconds(1), patience.forFirst("read"));
-patience.succeeded("read", Duration.ofSeconds(10));
-assertEquals(Duration.ofSeconds(1), patience.forFirst("read"), "that request has waited for the store");
+        assertEquals(Duration.ofSeconds(1), patience.forFirst("read"));
+        patience.succeeded("read", Duration.ofSeconds(10));
+        assertEquals(Duration.ofSeconds(1), patience.forFirst("read"), "that request has waited for the store");
     }
 }
