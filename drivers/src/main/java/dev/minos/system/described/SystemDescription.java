@@ -28,6 +28,7 @@ import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Surroundings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -288,8 +289,12 @@ public final class SystemDescription {
         return compose;
     }
 
-    /** Not API. */
-    public Checks checks() {
+    /** The time that its cluster may take to start, which is {@code usual} unless the file has {@code start-within}. */
+    public Duration startWithin(Duration usual) {
+        return Objects.requireNonNullElse(checks.startWithin(), usual);
+    }
+
+    Checks checks() {
         return checks;
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.history.Histories;
+import dev.minos.history.History;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,10 +108,11 @@ final class DriverContractIT {
             assertTrue(sentence.contains("is recorded as failed"), sentence);
             boolean redirects = WITH_REDIRECTS.contains(driver);
             assertEquals(redirects, sentence.matches("(?s).*more than once, after the redirect .*"), sentence);
+            History stored = Histories.read(result.directory().resolve("history.jsonl"));
             assertEquals(
                     redirects,
-                    Files.readString(result.directory().resolve("history.jsonl"))
-                            .contains("\"resent\":\"the redirect "));
+                    IntStream.range(0, stored.size())
+                            .anyMatch(i -> String.valueOf(stored.resent(i)).startsWith("the redirect ")));
         });
     }
 

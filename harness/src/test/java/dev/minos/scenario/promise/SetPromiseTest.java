@@ -2,6 +2,7 @@ package dev.minos.scenario.promise;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckOptions;
@@ -23,6 +24,26 @@ final class SetPromiseTest {
         history.invoke(1, "remove", "s0", "a").ok(1);
         read(history, 2, List.of("b"));
         assertEquals("linearizable", word(history));
+    }
+
+    @Test
+    void aFailedChangeWhoseEffectWasSeenIsInTheCounterexample() {
+        for (String f : List.of("add", "remove")) {
+            HistoryBuilder history = f.equals("add") ? added("b") : added("a");
+            history.invoke(1, f, "s0", "a").fail(1, "refused");
+            read(history, 2, f.equals("add") ? List.of("a", "b") : List.of());
+
+            Counterexample example = assertInstanceOf(
+                            Verdict.Violated.class,
+                            SetPromise.judge(history.build(), "consistent", CheckOptions.defaults()))
+                    .counterexamples()
+                    .get(0);
+
+            assertTrue(
+                    example.sentence().endsWith("; its " + f + " by process 1 is recorded as failed"),
+                    example.sentence());
+            assertTrue(example.shown().stream().anyMatch(op -> "refused".equals(op.error())));
+        }
     }
 
     @Test

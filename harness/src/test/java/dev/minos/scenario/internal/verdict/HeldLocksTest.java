@@ -74,7 +74,7 @@ final class HeldLocksTest {
         tally.begin(0, new MachineLoad(() -> 0));
         for (int i = 0; i <= freedAt; i++) {
             Reply reply = i % freedAt == 0 ? Reply.ok(null, i, "n1") : Reply.fail(Reply.MISMATCH, "n1");
-            tally.completed("write", reply, i * TICK, i * TICK + 1);
+            tally.completed("write", reply, Math.max(0, i - 1) * TICK, i * TICK + 1);
         }
         assertEquals(stalls, tally.stalls().observations().storeFailures().size());
     }

@@ -14,7 +14,6 @@ import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -31,7 +30,7 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
 
     @Override
     default Duration startWithin(Duration usual) {
-        return Objects.requireNonNullElse(access().description().checks().startWithin(), usual);
+        return access().description().startWithin(usual);
     }
 
     @Override
