@@ -180,6 +180,15 @@ final class PreflightTest {
         }
     }
 
+    @Test
+    void aRequestThatTheCapabilitiesLeaveOutIsNotSent() throws IOException {
+        try (MockStore store = new MockStore(Quirk.NONE, now::get)) {
+            String wrong = store.description().replace("/data/{key}?if=", "/none/{key}?if=");
+            assertThrows(DescriptionMismatchException.class, () -> preflight(wrong, false));
+            assertTrue(preflight(wrong + "capabilities: [delete]\n", false));
+        }
+    }
+
     private String mismatch(Quirk quirk, UnaryOperator<String> edit) throws IOException {
         try (MockStore store = new MockStore(quirk, now::get)) {
             String text = edit.apply(store.description());

@@ -253,7 +253,8 @@ final class JdbcClientTest {
     void writesAreHeldBackAtANodeThatAnswersNoneButReadsAreNot() {
         DriverClient client = clientOfASilentNode(SHORT);
         database.blocking.add(UPDATE);
-        Reply heldBack = Reply.fail("not sent: the node has left the last writes unanswered (SQLSTATE 08001)", null);
+        Reply heldBack =
+                Reply.fail("not sent by Minos: the node has left the last writes unanswered (SQLSTATE 08001)", null);
         Await.until("held back", () -> client.execute(WRITE).equals(heldBack));
         Await.until("read", () -> client.execute(new Request.Read("k", "weak")).outcome() == OK);
         database.resumed.countDown();
@@ -275,9 +276,14 @@ final class JdbcClientTest {
     void requestsThatTimedOutWhileConnectingShareTheAttemptAndAreNeverSent() {
         database.blocking.add("connect");
         DriverClient client = client("", SHORT);
+        Reply withheld = Reply.fail("not sent by Minos: timeout", null);
         for (int i = 0; i < 2; i++) {
-            assertEquals(Reply.fail("not sent: timeout", null), client.execute(new Request.Write("k", "v")));
+            Reply reply = client.execute(new Request.Write("k", "v"));
+            assertTrue(Set.of(Reply.fail("not sent: timeout", null), withheld).contains(reply), reply::toString);
         }
+        Await.until(
+                "a request behind the attempt",
+                () -> client.execute(new Request.Write("k", "v")).equals(withheld));
         Await.until(
                 "connecting",
                 () -> client.execute(new Request.Write("k", "v")).outcome() == FAIL
