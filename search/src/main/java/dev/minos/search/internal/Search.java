@@ -3,7 +3,6 @@ package dev.minos.search.internal;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
-import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
@@ -15,7 +14,6 @@ import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
@@ -25,13 +23,9 @@ import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
 import dev.minos.search.internal.finding.Findings;
 import dev.minos.search.internal.finding.Findings.Found;
-import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.KnownFindings;
-import dev.minos.search.internal.finding.Replays;
 import dev.minos.search.internal.finding.SearchDirectory;
 import dev.minos.search.internal.finding.SearchRecord;
-import dev.minos.search.internal.finding.Suspects;
-import dev.minos.search.internal.finding.Triage;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
@@ -43,7 +37,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs episodes until the time is over, in one or more jobs that each have a thread and a cluster. Episodes and replays
- * run in parallel, and all else happens under this object's lock. {@link #run} is called once, and any thread may
+ * run in parallel, and {@link EpisodeRecorder} takes their results one at a time. {@link #run} is called once, and any thread may
  * call {@link #interrupt}.
  */
 public final class Search {
@@ -70,18 +63,16 @@ public final class Search {
     private final Scope scope;
     private final SearchDirectory directory;
     private final Listener listener;
-    private final Findings findings;
+
     private final Episodes episodes;
     private final JobLimit limit;
     private final List<Job> jobs = new CopyOnWriteArrayList<>();
-    private final Suspects suspects = new Suspects();
-    private final Regressions regressions;
-    private final Replays replays;
-    private final long began = System.nanoTime();
+
+    private final EpisodeRecorder recorder;
+    private final Engine engine = new Engine();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AtomicBoolean knowsValues = new AtomicBoolean();
 
-    private long lastNumber;
     private int mostAtOnce;
 
     private volatile boolean interrupted;
@@ -120,15 +111,15 @@ public final class Search {
         this.scope = scope;
         this.directory = directory;
         this.listener = listener;
-        findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
-        lastNumber = directory.earlier().episodes();
+        Findings findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
+
         episodes = new Episodes(
                 system,
                 scope,
                 settings.seed(),
                 directory.earlier(),
                 directory.own().starts().get(0).partOfSweep());
-        regressions = episodes.regressions;
+        Regressions regressions = episodes.regressions;
         for (KnownFindings.Known entry : settings.known().entries()) {
             if (entry.scenario() != null) {
                 regressions.add(entry.name(), entry.scenario(), system, scope);
@@ -136,17 +127,39 @@ public final class Search {
                 regressions.add(entry.name(), entry.reproduction(), system, scope);
             }
         }
-        replays = new Replays(
-                new Replays.Settings(settings.time(), settings.replays(), settings.stopsAtFinding()), findings);
         limit = new JobLimit(
                 settings.jobs(), settings.mostJobs(), !scope.crashRules().isAlone());
         mostAtOnce = settings.jobs();
         this.system = system;
+        EpisodeRecorder.Output output = new EpisodeRecorder.Output(directory, listener, findings);
+        recorder = new EpisodeRecorder(settings, scope, output, episodes, limit, engine);
     }
 
     private ScenarioRun.Setup setup(ScenarioRun.Systems systems) {
         Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
         return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere).withDrawnFaults();
+    }
+
+    private final class Engine implements EpisodeRecorder.Engine {
+        private final long began = System.nanoTime();
+
+        @Override
+        public Duration elapsed() {
+            return Duration.ofNanos(System.nanoTime() - began);
+        }
+
+        @Override
+        public Duration left() {
+            return settings.time().minus(elapsed());
+        }
+
+        @Override
+        public void interruptAllBut(WarmCluster spared) {
+            jobs.stream()
+                    .map(job -> job.warm)
+                    .filter(other -> !other.equals(spared))
+                    .forEach(WarmCluster::interrupt);
+        }
     }
 
     /** A thread that runs episodes and their replays, on one cluster at a time. */
@@ -190,14 +203,14 @@ public final class Search {
             isUp = true;
             cluster = system;
             if (start != null && episodes.started(use, system.cluster(), start)) {
-                recordScope();
+                recorder.recordScope();
             }
             madeNanos = 0;
         }
 
         /** A store may refuse all work after an I/O error, so the plan then goes on to its restart. */
         private boolean mustHeal(PlannedEpisode episode, Duration time) {
-            boolean mustEnd = !episode.isRepeat() && (left().isNegative() || index >= limit.allowed());
+            boolean mustEnd = !episode.isRepeat() && (engine.left().isNegative() || index >= limit.allowed());
             SystemUnderTest running = cluster;
             boolean hasStalled = warm.running()
                     .filter(state -> episode.hasStalled(state.writeGaps().current()))
@@ -226,7 +239,7 @@ public final class Search {
 
     /** @throws IOException if clusters do not start, or the directory cannot be written */
     public void run() throws IOException, InterruptedException {
-        recordScope();
+        recorder.recordScope();
         try {
             for (admit(1); !Waiting.until(this::isOver, Duration.ofSeconds(1)); ) {
                 if (Thread.interrupted()) {
@@ -253,7 +266,8 @@ public final class Search {
         limit.learnRestart(machine.cores(), profile, episodes.hasLightWork());
         int started = (int) jobs.stream().filter(job -> job.isUp).count();
         int allowed = limit.learn(machine, Math.max(1, jobs.size()), started);
-        boolean waits = episodes.awaitsFailover() && elapsed().toMillis() < profile.start() + Millis.WAIT_FOR_FAILOVER;
+        boolean waits =
+                episodes.awaitsFailover() && engine.elapsed().toMillis() < profile.start() + Millis.WAIT_FOR_FAILOVER;
         return hasStarted && !waits ? allowed : 1;
     }
 
@@ -280,38 +294,22 @@ public final class Search {
     }
 
     private boolean isOver() {
-        boolean isLate = left().plus(OVERTIME).toMillis() < episodes.profile().start();
-        return interrupted || left().isNegative() || isLate || episodes.areExhausted() || isSatisfied();
-    }
-
-    private synchronized long nextNumber() {
-        listener.progress(directory.own(), episodes.progress());
-        return ++lastNumber;
-    }
-
-    private synchronized boolean isSatisfied() {
-        return settings.stopsAtFinding() && !directory.own().newFindings().isEmpty();
-    }
-
-    private Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - began);
-    }
-
-    private Duration left() {
-        return settings.time().minus(elapsed());
+        boolean isLate =
+                engine.left().plus(OVERTIME).toMillis() < episodes.profile().start();
+        return interrupted || engine.left().isNegative() || isLate || episodes.areExhausted() || recorder.isSatisfied();
     }
 
     private void episode(Job job) throws IOException, InterruptedException {
         job.use.isLight = !limit.mayRestart(job.index);
         job.use.jobs = jobs.size();
-        PlannedEpisode next = episodes.next(nextNumber(), job.use);
+        PlannedEpisode next = episodes.next(recorder.nextNumber(), job.use);
         if (job.use.owner != null && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
             // The data of other episodes would disturb its owner.
             job.warm.discard();
         }
         // Large values may overwhelm a store whose timeouts the search has shortened, so that is a last resort.
-        boolean suitsValues =
-                (job.use.timeout == 0 && episodes.hasRandomFaults) || elapsed().toMinutes() > 0;
+        boolean suitsValues = (job.use.timeout == 0 && episodes.hasRandomFaults)
+                || engine.elapsed().toMinutes() > 0;
         boolean probesValues =
                 perform(job, next) && suitsValues && scope.padsValues() && !isOver() && !knowsValues.getAndSet(true);
         if (probesValues) {
@@ -332,12 +330,12 @@ public final class Search {
 
     private void repeat(Job job, Scenario scenario) throws IOException, InterruptedException {
         job.warm.judgeAgain();
-        perform(job, PlannedEpisode.repeating(nextNumber(), scenario));
+        perform(job, PlannedEpisode.repeating(recorder.nextNumber(), scenario));
     }
 
     /** Returns whether every workload of the episode has passed. */
     private boolean perform(Job job, PlannedEpisode next) throws IOException, InterruptedException {
-        if (interrupted || isSatisfied()) {
+        if (interrupted || recorder.isSatisfied()) {
             return false;
         }
         long number = next.number();
@@ -361,13 +359,13 @@ public final class Search {
             // The probe of the values follows, but another job may end its recording first.
             episodes.awaitValues();
         }
-        List<Found> found = judge(job, number, next, results);
+        List<Found> found = recorder.judge(job.warm, job.use, next, results);
         for (RunResult result : results) {
             Trees.remove(result.directory());
         }
         List<Scenario> earlier = List.copyOf(job.warm.earlier());
         for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
-            reproduce(job, found.get(i), earlier);
+            recorder.reproduce(job.warm, found.get(i), earlier);
         }
         return hasPassed;
     }
@@ -393,76 +391,10 @@ public final class Search {
         }
     }
 
-    /** Records an episode, and returns its findings that are to be replayed. */
-    private synchronized List<Found> judge(Job job, long number, PlannedEpisode next, List<RunResult> results)
-            throws IOException, InterruptedException {
-        Triage triage = findings.triage(results, job.warm.earlier());
-        EpisodeResult judged = EpisodeResult.of(next, results, triage::isNew);
-        RunResult result = judged.result();
-        if (isSatisfied() || result.cause() == Cause.INTERRUPTED) {
-            return List.of();
-        }
-        Path run = result.directory();
-
-        // The first phase is the start of the cluster.
-        Map<String, Long> phases = job.warm.phaseMillis();
-        long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
-        FinishedEpisode finished = FinishedEpisode.read(judged, checkMillis);
-        RunEvents events = finished.events();
-
-        String gap = episodes.ended(job.use, finished);
-
-        Entry.Time time =
-                new Entry.Time(events.strikes().size(), phases, elapsed().toMillis());
-        recordScope();
-        results.forEach(one -> suspects.warn(number, one, listener::line));
-        Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
-        judged.gatherClusterFiles();
-
-        if (!judged.hasFailed()) {
-            List<String> names = regressions.retriedBy(next, events.strikes().size());
-            record(judged.entry(episodes.profile(), finished, gap, List.of(), names, time));
-            suspects.consider(result.observations().untestedReasons(), run, directory.kept(number));
-            return List.of();
-        }
-        List<Found> found = findings.add(judged, triage, elapsed(), replays.forKnown(left()));
-        record(judged.entry(episodes.profile(), finished, gap, found, List.of(), time));
-        episodes.failed(job.use, next, !found.get(0).isNew());
-        for (Found one : found) {
-            if (one.isNew()) {
-                announce(job, one.finding());
-            }
-        }
-        return found.stream().filter(Found::needsReplays).toList();
-    }
-
-    private void announce(Job job, Entry.Finding finding) throws IOException {
-        listener.found(finding, directory.own().newFindings().indexOf(finding) + 1);
-        directory.writePage();
-        if (settings.stopsAtFinding()) {
-            jobs.stream().filter(other -> !other.equals(job)).forEach(other -> other.warm.interrupt());
-        }
-    }
-
-    private void reproduce(Job job, Found found, List<Scenario> earlier) throws IOException, InterruptedException {
-        Replays.Time allowed = found.isNew() ? replays.forNew(left(), episodes.profile()) : replays.forKnown(left());
-        synchronized (this) {
-            listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
-        }
-        job.warm.discard();
-        Entry.Finding replayed = replays.run(found, earlier, allowed, limit.allowed());
-        synchronized (this) {
-            Entry.Finding recorded = findings.record(replayed);
-            if (!found.isNew() && directory.own().newFindings().contains(recorded)) {
-                announce(job, recorded);
-            }
-        }
-    }
-
     /** Random settings may not suit a store, so only a failure with its own settings, or several, end the search. */
     private synchronized void couldNotRun(Job job, long number, PlannedEpisode next, Path run, Exception cause)
             throws IOException {
-        if (interrupted || isSatisfied()) {
+        if (interrupted || recorder.isSatisfied()) {
             return;
         }
         if (mostAtOnce > settings.jobs() && (limit.giveUp() || job.index >= settings.jobs())) {
@@ -473,7 +405,7 @@ public final class Search {
         }
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
         boolean isHopeless = cause instanceof SystemFileException || (!hasStarted && !hasOtherSettings);
-        record(EpisodeResult.unstarted(next, episodes.profile(), Reason.of(cause)));
+        recorder.record(EpisodeResult.unstarted(next, episodes.profile(), Reason.of(cause)));
         if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
             if (Files.exists(run)) {
                 listener.line("logs     " + Files.move(run, directory.kept(number)));
@@ -486,25 +418,13 @@ public final class Search {
         }
     }
 
-    private synchronized void recordScope() throws IOException {
-        if (!directory.own().scopes.contains(scope.entry())) {
-            directory.add(Entry.of(scope.entry()));
-        }
-    }
-
-    private void record(Entry.Episode episode) throws IOException {
-        for (Entry entry : episodes.recorded(episode)) {
-            directory.add(entry);
-        }
-    }
-
     public List<String> suspects() {
-        return suspects.lines();
+        return recorder.suspects();
     }
 
     public void interrupt() {
         interrupted = true;
         jobs.forEach(job -> job.warm.interrupt());
-        findings.interrupt();
+        recorder.interrupt();
     }
 }

@@ -40,7 +40,7 @@ final class Strategies {
                 part, new Sweep.Log(tour -> entries.add(Entry.of(tour)), attempt -> entries.add(Entry.of(attempt))));
         sweep.resume(earlier.sweeps());
         CrashPoints crashPoints = new CrashPoints(scope.crashRules());
-        earlier.steps().forEach((step, faults) -> crashPoints.postpone(step, faults.keySet()));
+        earlier.steps().byStep().forEach((step, faults) -> crashPoints.postpone(step, faults.keySet()));
         sole = scope.crashRules().isAlone() ? sweep : null;
         // The other workloads run beside these under the first faults.
         List<String> racing = Choices.preferring(

@@ -38,18 +38,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -126,49 +122,8 @@ public final class SearchCommand implements Callable<Integer> {
                             + " supports; with --bin, lin-kv.")
     private List<String> workloads = new ArrayList<>();
 
-    @Option(
-            names = "--faults",
-            paramLabel = "FAMILY",
-            split = ",",
-            description =
-                    "Inject only these: partition, kill, pause, delay, loss, reorder, duplicate, power, disk, clock,"
-                            + " raft, membership, failpoint, admin, upgrade, strict-disk, damage. Default: all but the last two,"
-                            + " as far as the system and the machine"
-                            + " support them.")
-    private List<String> faults = new ArrayList<>();
-
-    @Option(
-            names = "--with",
-            paramLabel = "FAMILY",
-            split = ",",
-            description = "Also inject these, such as damage, which corrupts files of one node. Default: none.")
-    private List<String> with = new ArrayList<>();
-
-    @Option(
-            names = "--without",
-            paramLabel = "FAMILY",
-            split = ",",
-            description = "Faults that the store does not promise to tolerate. Default: none.")
-    private List<String> without = new ArrayList<>();
-
-    @Option(
-            names = "--without-strategies",
-            paramLabel = "NAME",
-            split = ",",
-            hidden = true,
-            description = "Give these strategies no time, to measure what they add to a search.")
-    private List<String> withoutStrategies = new ArrayList<>();
-
-    @Option(
-            names = "--upgrade-to",
-            paramLabel = "BUILD",
-            description = "Also upgrade nodes to this build, as in 'minos run'. Default: the system file's, or none.")
-    private @Nullable String upgradeTo;
-
-    @Option(
-            names = "--crash-points",
-            description = "Only sweep the disk: fail each distinct call in turn, crash at each, and then end.")
-    private boolean crashPoints;
+    @Mixin
+    private FaultOptions faults = new FaultOptions();
 
     @Option(
             names = {"--nodes", "--node-count"},
@@ -250,8 +205,7 @@ public final class SearchCommand implements Callable<Integer> {
         KnownFindings accepted = known == null ? KnownFindings.NONE : KnownFindings.read(known);
         MaelstromSearch maelstrom = bin == null ? null : new MaelstromSearch(maelstromOptions());
         Place place = system(maelstrom);
-        Scope.Wish wish =
-                new Scope.Wish(workloads(place, maelstrom), excluded(place), crashPoints, omittedStrategies());
+        Scope.Wish wish = faults.wish(workloads(place, maelstrom), place);
         if (leastJobs > 1 && !place.isLocal() && !place.carriesMessages()) {
             throw new UsageException("--jobs needs clusters that Minos starts on this machine.");
         }
@@ -291,10 +245,10 @@ public final class SearchCommand implements Callable<Integer> {
                 json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
                 settings.time())) {
             Clusters systems = new Clusters(place, start.seed(), Links.AS_NEEDED, noPreflight ? null : terminal::line);
-            SearchedSystem searched =
-                    SearchedPlace.of(place, systems, nodes, holdTo.demands(), UpgradeOptions.build(place, upgradeTo));
+            SearchedSystem searched = SearchedPlace.of(
+                    place, systems, nodes, holdTo.demands(), UpgradeOptions.build(place, faults.upgradeTo()));
             Scope scope = new Scope(searched, wish);
-            if (upgradeTo != null || faults.contains("upgrade") || with.contains("upgrade")) {
+            if (faults.asksForUpgrades()) {
                 scope.requireUpgrades();
             }
             // A mistake in a scenario of the user's must not pass as a scenario that this search cannot run.
@@ -425,36 +379,5 @@ public final class SearchCommand implements Callable<Integer> {
             named.put(name, own == null ? source : (size, failover, choices) -> own.withNodes(size));
         }
         return named.isEmpty() ? builtIn : named;
-    }
-
-    private Map<FaultFamily, String> excluded(Place place) {
-        Map<FaultFamily, String> excluded = new EnumMap<>(FaultFamily.class);
-        if (!faults.isEmpty()) {
-            Arrays.stream(FaultFamily.values()).forEach(family -> excluded.put(family, "not named by --faults"));
-            faults.forEach(name -> excluded.remove(family(name)));
-        } else {
-            excluded.put(FaultFamily.DAMAGE, "few stores promise to survive it; name it with --with");
-            excluded.put(FaultFamily.STRICT_DISK, "few stores promise to survive it; name it with --with");
-            excluded.putAll(place.carriesMessages() ? MaelstromSearch.BEYOND_THE_CONTRACT : Map.of());
-        }
-        if (upgradeTo != null) {
-            excluded.remove(FaultFamily.UPGRADE);
-        }
-        with.forEach(name -> excluded.remove(family(name)));
-        without.forEach(name -> excluded.put(family(name), "excluded by --without"));
-        return excluded;
-    }
-
-    private Set<String> omittedStrategies() {
-        if (crashPoints && !withoutStrategies.isEmpty()) {
-            throw new UsageException("--crash-points runs only the sweep: omit --without-strategies.");
-        }
-        return withoutStrategies.stream()
-                .map(name -> OptionValues.named("optional strategy", name, Scope.OPTIONAL_STRATEGIES, one -> one))
-                .collect(Collectors.toSet());
-    }
-
-    private static FaultFamily family(String name) {
-        return OptionValues.named("family of faults", name, List.of(FaultFamily.values()), FaultFamily::text);
     }
 }

@@ -114,7 +114,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
                 .limit(MAX_REASONS)
                 .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
         line("  " + own.faultRate());
-        own.crashPoints().forEach(steps -> line("  " + steps));
+        own.steps().lines().forEach(steps -> line("  " + steps));
         all.sweepLines().forEach(text -> line("  " + text));
         all.neverRan().forEach(faults -> line("  " + faults));
         suspects.forEach(this::line);

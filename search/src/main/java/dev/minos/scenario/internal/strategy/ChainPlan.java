@@ -18,6 +18,8 @@ import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.When;
+import dev.minos.scenario.internal.strategy.ChainTiming.Roles;
+import dev.minos.scenario.internal.strategy.ChainTiming.Start;
 import dev.minos.scenario.internal.strategy.ShortChain.Aid;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -47,12 +49,6 @@ final class ChainPlan {
 
     private static final long FAST_LINK_MILLIS = 8;
     private static final int SERVED_WRITES = 3;
-
-    /** A cut is verified for about this long, so it cannot be shorter. */
-    private static final long LEAST_MILLIS = 60;
-
-    /** A power failure holds up the disks before it strikes. */
-    private static final long POWER_MILLIS = 200;
 
     /** A ramp lasts for up to six elections. */
     private static final long LONGEST_RAMPED_ELECTION = 2_000;
@@ -85,28 +81,11 @@ final class ChainPlan {
     private final double restartShare;
     /** A second node has a bad link at this share of the steps, so that the election fails or is contested. */
     private final double contestShare;
-    /** This share of the new leaders gets no time to serve. */
-    private final double hasteShare;
 
-    /** The steps so far are expected to take this long. */
-    private long length;
+    private final ChainTiming timing;
+
     /** Whether the last step has left a node that must start. */
     private boolean wasDown;
-
-    /** When a step begins, and how long the step before may have to wait for that. */
-    private record Start(When when, long longest, Roles roles) {}
-
-    /** What is known of the nodes when a step begins. */
-    private enum Roles {
-        /** {@code it} leads. */
-        LEADER,
-        /** {@code it} has just been elected, in place of {@code other-1}. */
-        ELECTED,
-        /** {@code it} asks for votes. */
-        CANDIDATE,
-        /** There may be no leader. */
-        UNKNOWN
-    }
 
     /** What happens before the first leader of a chain is struck. The logs then differ when the election begins. */
     private enum Opening {
@@ -153,9 +132,11 @@ final class ChainPlan {
         isolationShare = choices.leastTried("chain isolation", Chance.ISOLATION, Decay.SLIGHT);
         restartShare = choices.any(Chance.RESTART_IN_CHAIN) * Math.min(1, 4.0 * election / Math.max(1, restart));
         contestShare = choices.leastTried("chain contests", Chance.CONTEST, Decay.HALF);
-        hasteShare = cluster.isRelaxed()
+        double hasteShare = cluster.isRelaxed()
                 ? Chance.HASTE_IF_RELAXED
                 : choices.leastTried("chain haste", isSlow ? Chance.HASTE_IF_SLOW : Chance.HASTE, Decay.MILD);
+        timing = new ChainTiming(
+                choices, new ChainTiming.Habits(election, delay, hasteShare, seesElections, !deafening.isEmpty()));
     }
 
     /** Returns whether a fault can be a link of a chain. One that waits for its node cannot. */
@@ -169,7 +150,7 @@ final class ChainPlan {
 
     /** Chains for about this long. */
     List<Plan.Step> steps(long millis) {
-        while (length < millis) {
+        while (timing.length() < millis) {
             if (!(nodes == 3 && seesElections && shortChain())) {
                 chain();
             }
@@ -181,7 +162,7 @@ final class ChainPlan {
             steps.add(serving.inject(aim(removal, Alias.IT), election, SERVED_WRITES, election + patience));
         }
         if (delay > 0) {
-            steps.add(0, When.then(0).inject(Fault.parse("slow all>all " + delay + "ms"), length));
+            steps.add(0, When.then(0).inject(Fault.parse("slow all>all " + delay + "ms"), timing.length()));
         }
         return steps;
     }
@@ -215,20 +196,22 @@ final class ChainPlan {
             return false;
         }
         // The node that has returned last may first depose the leader.
-        steps.add(start(elections(0.8, 1.6) + 2 * delay).move(drawn.get(0)));
+        steps.add(start(timing.elections(0.8, 1.6) + 2 * delay).move(drawn.get(0)));
         steps.addAll(drawn.subList(1, drawn.size()));
-        length += (3 + drawn.size()) * (election + 2 * delay);
+        timing.add((3 + drawn.size()) * (election + 2 * delay));
         return true;
     }
 
     /** The first fault leaves the slow links time to be verified. */
     private When start(long rest) {
-        return steps.isEmpty() ? new When(Plan.Start.AT, 2 * LEAST_MILLIS + 3 * delay, null) : When.then(rest);
+        return steps.isEmpty()
+                ? new When(Plan.Start.AT, 2 * ChainTiming.LEAST_MILLIS + 3 * delay, null)
+                : When.then(rest);
     }
 
     private void chain() {
-        long rest = elections(0.2, 1);
-        length += rest;
+        long rest = timing.elections(0.2, 1);
+        timing.add(rest);
         wasDown = false;
         Event serving = seesElections ? Event.WRITE : Event.LEADER;
         Start start = opening(new Start(start(rest).on(serving, 0, patience), 0, Roles.LEADER));
@@ -246,7 +229,11 @@ final class ChainPlan {
             if (deposes && left > 1 && !deafening.isEmpty() && choices.chance(contestShare)) {
                 // Whatever the second node has asked for reaches it only after it has been away.
                 String second = other(node);
-                start = step(start, aim(fault, node), badLink(second), after(elections(1.3, 3), Roles.UNKNOWN));
+                start = step(
+                        start,
+                        aim(fault, node),
+                        badLink(second),
+                        timing.after(timing.elections(1.3, 3), Roles.UNKNOWN));
                 wasDown = fault.effect().restarts();
                 node = choices.chance(Chance.STRIKE_CONTESTER) ? second : other(second);
                 continue;
@@ -254,7 +241,8 @@ final class ChainPlan {
             boolean restarts = fault.effect() == Effect.REMOVES && !crashing.isEmpty() && choices.chance(restartShare);
             // The nodes that are left may need one that is still starting.
             long wait = wasDown || restarts ? restart : 0;
-            Start next = left == 1 ? end(fault, deposes, wait) : next(fault, deposes, wait, start.roles());
+            Start next =
+                    left == 1 ? timing.end(fault, deposes, wait) : timing.next(fault, deposes, wait, start.roles());
             start = step(start, aim(fault, node), restarts ? restart(node) : clock(node), next);
             wasDown = fault.effect().restarts() || (restarts && !deposes);
             node = target(start.roles());
@@ -287,21 +275,29 @@ final class ChainPlan {
                 String away = other(Alias.IT);
                 FaultTemplate fault = fault();
                 wasDown = fault.effect().restarts();
-                yield step(start, aim(fault, away), null, after(elections(0.4, 3) + standstill(fault), Roles.LEADER));
+                yield step(
+                        start,
+                        aim(fault, away),
+                        null,
+                        timing.after(timing.elections(0.4, 3) + ChainTiming.standstill(fault), Roles.LEADER));
             }
             case DEAF_LEADER ->
-                step(start, aim(choices.any(deafening), Alias.IT), null, after(elections(0.2, 0.9), Roles.LEADER));
+                step(
+                        start,
+                        aim(choices.any(deafening), Alias.IT),
+                        null,
+                        timing.after(timing.elections(0.2, 0.9), Roles.LEADER));
             case CRASHED_FOLLOWERS -> {
                 FaultTemplate fault =
                         choices.any(Choices.preferring(crashing, one -> one.kind() == FaultKind.UNSYNC_DROP));
                 wasDown = true;
-                Start next = after(elections(0.2, 0.6) + standstill(fault), Roles.LEADER);
+                Start next = timing.after(timing.elections(0.2, 0.6) + ChainTiming.standstill(fault), Roles.LEADER);
                 yield step(start, aim(fault, "others"), null, next);
             }
             case LATE_REPLIES -> {
-                long late = elections(2.5, 4) + 4 * delay;
+                long late = timing.elections(2.5, 4) + 4 * delay;
                 long rise = late * 3 / 2;
-                length += rise + late;
+                timing.add(rise + late);
                 steps.add(start.when().inject(Fault.parse("ramp all>it " + late + "ms over " + rise + "ms"), 1));
                 steps.add(When.with(rise).inject(aim(choices.any(muting), Alias.IT), late));
                 yield new Start(new When(Plan.Start.THEN, 0, start.when().trigger()), 0, Roles.LEADER);
@@ -356,7 +352,7 @@ final class ChainPlan {
     /** The node hears the others late or not at all. */
     private Fault badLink(String node) {
         return has(Shape.TO_NODE, FaultKind.SLOW) && choices.chance(Chance.SLOW_CONTESTER)
-                ? Fault.parse("slow all>" + node + " " + elections(0.3, 1.2) + "ms")
+                ? Fault.parse("slow all>" + node + " " + timing.elections(0.3, 1.2) + "ms")
                 : aim(choices.any(deafening), node);
     }
 
@@ -372,92 +368,5 @@ final class ChainPlan {
         return possible.containsAll(jump) && choices.chance(Chance.CLOCK_JUMP)
                 ? aim(choices.any(jump), choices.chance(Chance.CLOCK_OF_ABSENT) ? away : other(away))
                 : null;
-    }
-
-    private static long standstill(FaultTemplate fault) {
-        return FaultFamily.of(fault) == FaultFamily.POWER ? POWER_MILLIS : 0;
-    }
-
-    /** A random time between so many elections, in milliseconds. */
-    private long elections(double least, double most) {
-        return choices.between(least * election, most * election);
-    }
-
-    /** The next step comes after a round trip and this time, whatever has happened by then. */
-    private Start after(long millis, Roles roles) {
-        long time = 2 * delay + millis;
-        length += time;
-        return new Start(When.instead(time), time + LEAST_MILLIS, roles);
-    }
-
-    /**
-     * The next step comes right after an acknowledgement. A write that was committed too early is lost only if no
-     * further message makes up for it.
-     *
-     * @param millis until the acknowledgements that are already on their way have arrived
-     */
-    private Start onWrite(long millis, long wait) {
-        long limit = 3 * election + 12 * delay + wait;
-        length += millis + election / 2 + 4 * delay;
-        return new Start(When.instead(millis).on(Event.WRITE, 0, limit), millis + limit, Roles.LEADER);
-    }
-
-    private Start next(FaultTemplate fault, boolean deposes, long wait, Roles roles) {
-        // If the node that is struck was not the leader, no election need follow.
-        boolean mayElect = deposes && roles != Roles.UNKNOWN;
-        if (!mayElect || choices.chance(Chance.IGNORE_ELECTION)) {
-            // From a few round trips, which interrupts a catch-up, to several elections.
-            boolean leavesQuorum = fault.effect().leavesQuorum();
-            boolean repairs = !deposes && leavesQuorum && roles == Roles.ELECTED;
-            if (repairs && choices.chance(Chance.INTERRUPT_REPAIR + hasteShare / 2)) {
-                // The leader now depends on the node that has returned, and is in the middle of repairing its log.
-                return seesElections && choices.chance(Chance.REPAIR_AT_WRITE)
-                        ? onWrite(delay + 8 + standstill(fault), wait)
-                        : after(choices.between(8, 20.0 + 5 * delay) + standstill(fault), Roles.LEADER);
-            }
-            Start timed = after(
-                    elections(roles == Roles.UNKNOWN ? 1.2 : 0.4, leavesQuorum ? 2.5 : 1.5)
-                            + (choices.chance(Chance.AWAIT_RESTART) ? wait : 0)
-                            + standstill(fault),
-                    !deposes && leavesQuorum && roles != Roles.UNKNOWN ? Roles.LEADER : Roles.UNKNOWN);
-            // A node that returns with a higher term may have ended the leadership.
-            long limit = 4 * election + 2 * wait;
-            return leavesQuorum && !mayElect && choices.chance(Chance.AWAIT_LEADER) && fault.shape() == Shape.NODE
-                    ? new Start(timed.when().on(Event.LEADER, 0, limit), timed.longest() + limit, Roles.LEADER)
-                    : timed;
-        }
-        long limit = 5 * (election + 2 * delay) + 2 * wait + standstill(fault);
-        if (!seesElections) {
-            long time = elections(0.7, 2) + wait / 2;
-            length += time + LEAST_MILLIS;
-            return new Start(When.instead(time).on(Event.LEADER, 0, limit), time + limit, Roles.ELECTED);
-        }
-        if (delay > 0 && choices.chance(Chance.AT_FIRST_COMMIT * hasteShare)) {
-            // The new leader has made its first decision, and no other node knows of it yet.
-            long drained = delay + 25 + standstill(fault);
-            length += election + 6 * delay + wait / 2 + standstill(fault);
-            return new Start(When.instead(drained).on(Event.COMMIT, 0, limit), drained + limit, Roles.ELECTED);
-        }
-        boolean strikesCandidate = !deafening.isEmpty()
-                && choices.chance(delay > 0 ? Chance.CANDIDATE_IF_SLOW : Chance.CANDIDATE)
-                && fault.kind() == FaultKind.ISOLATE;
-        // Before its first entry has left, while its first entries are replicated, or after it has served.
-        long after = !strikesCandidate && !choices.chance(hasteShare)
-                ? choices.between(30.0 + 4 * delay, 30.0 + 4 * delay + 1.5 * election)
-                : strikesCandidate || choices.chance(Chance.BEFORE_FIRST_ENTRY)
-                        ? 0
-                        : choices.between(3.0 + 1.5 * delay, 10.0 + 5 * delay);
-        length += election + 4 * delay + after + wait / 2 + standstill(fault);
-        When when = When.instead(0).on(strikesCandidate ? Event.ELECTION : Event.NEW_LEADER, after, limit);
-        return new Start(when, limit + after, strikesCandidate ? Roles.CANDIDATE : Roles.ELECTED);
-    }
-
-    /** The last fault lasts until what the chain has left behind can have been elected and read. */
-    private Start end(FaultTemplate fault, boolean deposes, long wait) {
-        long time = fault.effect().leavesQuorum()
-                ? elections(deposes ? 1.5 : 0.3, 2.5) + 6 * delay + wait / 2
-                : choices.between(20, (double) election);
-        length += time + LEAST_MILLIS;
-        return new Start(When.then(0), time, Roles.UNKNOWN);
     }
 }

@@ -11,16 +11,16 @@ import java.util.function.Predicate;
  * @param episodes the first has the fewest kinds of fault, and speaks for the others
  * @param isOutdated whether only invocations that have since been continued saw it
  */
-public record FindingGroup(List<SearchRecord.Located> episodes, boolean isOutdated) {
+public record FindingGroup(List<LocatedFinding> episodes, boolean isOutdated) {
     /** @param kept oldest first */
-    static List<FindingGroup> of(List<SearchRecord.Located> kept, Predicate<SearchRecord.Located> isOutdated) {
-        List<SearchRecord.Located> bestFirst = new ArrayList<>(kept);
+    static List<FindingGroup> of(List<LocatedFinding> kept, Predicate<LocatedFinding> isOutdated) {
+        List<LocatedFinding> bestFirst = new ArrayList<>(kept);
         bestFirst.sort(Comparator.comparing(isOutdated::test)
                 .thenComparing(one -> one.finding().identifyingFaults().size())
                 .thenComparing(one -> -one.finding().reproduction().rate())
                 .thenComparing(one -> isOutdated.test(one) ? -kept.indexOf(one) : 0));
         List<FindingGroup> groups = new ArrayList<>();
-        for (SearchRecord.Located one : bestFirst) {
+        for (LocatedFinding one : bestFirst) {
             boolean isOld = isOutdated.test(one);
             groups.stream()
                     .filter(group -> group.covers(one.finding(), isOld))

@@ -22,7 +22,7 @@ public final class FindingText {
     private FindingText() {}
 
     /** Returns what happened, and how to see it again. */
-    public static List<String> lines(SearchRecord.Located located) {
+    public static List<String> lines(LocatedFinding located) {
         Entry.Finding finding = located.finding();
         Entry.Reproduction reproduction = finding.reproduction();
         List<String> lines = new ArrayList<>(List.of("  " + finding.sentence()));
@@ -107,17 +107,17 @@ public final class FindingText {
      */
     static void writeFiles(SearchRecord search) throws IOException {
         List<Entry.Finding> fresh = search.newFindings();
-        Map<Path, List<SearchRecord.Located>> runs = search.groups().stream()
+        Map<Path, List<LocatedFinding>> runs = search.groups().stream()
                 .flatMap(group -> group.episodes().stream())
                 .filter(one -> Files.isDirectory(one.run()))
-                .collect(Collectors.groupingBy(SearchRecord.Located::run));
-        for (Map.Entry<Path, List<SearchRecord.Located>> run : runs.entrySet()) {
-            List<SearchRecord.Located> own = run.getValue().stream()
+                .collect(Collectors.groupingBy(LocatedFinding::run));
+        for (Map.Entry<Path, List<LocatedFinding>> run : runs.entrySet()) {
+            List<LocatedFinding> own = run.getValue().stream()
                     .filter(one -> fresh.contains(one.finding()))
                     .toList();
             StringBuilder entries = new StringBuilder();
             List<String> summaries = new ArrayList<>();
-            for (SearchRecord.Located one : own.isEmpty() ? run.getValue() : own) {
+            for (LocatedFinding one : own.isEmpty() ? run.getValue() : own) {
                 entries.append(KnownFindings.snippet(one));
                 summaries.add(markdown(one, search.starts().get(0)));
             }
@@ -127,7 +127,7 @@ public final class FindingText {
     }
 
     /** Whatever a store or a user wrote is in a code span or an indented block, where Markdown has no markup. */
-    static String markdown(SearchRecord.Located located, Entry.Start start) {
+    static String markdown(LocatedFinding located, Entry.Start start) {
         Entry.Finding finding = located.finding();
         List<String> lines = new ArrayList<>(List.of(
                 "  store    " + start.system(),

@@ -161,7 +161,7 @@ public final class Findings {
      */
     private Entry.@Nullable Finding recurring(Scenario episode, Identity.Failure failure, String name)
             throws IOException {
-        for (SearchRecord.Located earlier : directory.earlier().findings()) {
+        for (LocatedFinding earlier : directory.earlier().findings()) {
             Entry.Finding old = earlier.finding();
             if (old.key().equals(failure.key())
                     && old.identity().covers(failure)

@@ -112,7 +112,7 @@ public record KnownFindings(List<Known> entries) {
     }
 
     /** Returns the entry that accepts a finding, once the user has given it a reason. */
-    static String snippet(SearchRecord.Located located) throws IOException {
+    static String snippet(LocatedFinding located) throws IOException {
         Entry.Finding finding = located.finding();
         String name = finding.id();
         List<String> lines = new ArrayList<>(List.of(

@@ -90,7 +90,7 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     private Markup finding(int number, FindingGroup group) {
-        SearchRecord.Located located = group.episodes().get(0);
+        LocatedFinding located = group.episodes().get(0);
         Entry.Finding finding = located.finding();
         Entry.Reproduction reproduction = finding.reproduction();
         return Markup.of(
@@ -122,7 +122,7 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     private Markup nextSteps(FindingGroup group) {
-        SearchRecord.Located first = group.episodes().get(0);
+        LocatedFinding first = group.episodes().get(0);
         String run = first.finding().run();
         if (!new File(first.directory().toFile(), run + "/" + FindingText.SUMMARY).exists()) {
             return Markup.NONE;
@@ -139,7 +139,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 group.episodes().stream().skip(1).map(this::otherEpisode).toList());
     }
 
-    private Markup otherEpisode(SearchRecord.Located other) {
+    private Markup otherEpisode(LocatedFinding other) {
         String report = link(other.directory(), other.finding().run() + "/report.html");
         String needs = Formats.visible(FindingText.needs(other.finding()), 200);
         return Markup.of("<p><a href=\"{}\">Another episode</a> needs {}.</p>", report, needs);
@@ -169,7 +169,7 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     /** The episode's own drawing, or the journal's text if there is none. */
-    private Markup evidence(SearchRecord.Located located) {
+    private Markup evidence(LocatedFinding located) {
         Entry.Finding finding = located.finding();
         Markup text = block(finding.counterexample());
         try {
@@ -291,24 +291,24 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     private Markup steps() {
-        List<String> faults = search.steps().values().stream()
+        List<String> faults = search.steps().byStep().values().stream()
                 .flatMap(struck -> struck.keySet().stream())
                 .distinct()
                 .sorted()
                 .toList();
-        String all = Formats.count(search.steps().size(), "step");
+        String all = Formats.count(search.steps().byStep().size(), "step");
         String hint =
                 "The steps by which the store changes its files, and the number of episodes with a verdict in which a fault struck there.";
         List<Markup> rows = new ArrayList<>();
         List<Markup> missed = new ArrayList<>();
-        search.steps().forEach((step, counts) -> {
+        search.steps().byStep().forEach((step, counts) -> {
             if (counts.isEmpty()) {
                 missed.add(Markup.of("<li>{}</li>", Formats.visible(step, 300)));
             } else {
                 rows.add(row(step, faults, counts));
             }
         });
-        String heading = "Crash points: " + search.struck() + " of " + all + " struck";
+        String heading = "Crash points: " + search.steps().struck() + " of " + all + " struck";
         Markup folded = Markup.of(
                 "{}<details><summary>{} not struck</summary><ul>{}</ul></details>",
                 Markup.when(rows.isEmpty(), Markup.of("<h3>{}</h3>", heading)),

@@ -3,16 +3,12 @@ package dev.minos.search.internal.finding;
 import static dev.minos.report.internal.html.Formats.count;
 
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.sweep.SweepRecord;
 import dev.minos.scenario.internal.sweep.Tour;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,21 +32,17 @@ public final class SearchRecord {
     /** So many episodes that could not be run end a search. */
     public static final int MAX_FAILURES_IN_A_ROW = 3;
 
-    private static final int MAX_REASONS = 30;
-    private static final int REASON_LENGTH = 240;
-
     private final List<Entry.Start> starts = new ArrayList<>();
     public final List<Entry.Scope> scopes = new ArrayList<>();
-    private final Map<String, Located> findings = new LinkedHashMap<>();
+    private final Map<String, LocatedFinding> findings = new LinkedHashMap<>();
     private final Map<String, Long> occurrences = new HashMap<>();
     private final Map<String, Long> conclusions = new HashMap<>();
     private final Map<String, Long> workloads = new TreeMap<>();
     private final Map<String, Long> situations = new TreeMap<>();
     private final Map<String, Long> events = new TreeMap<>();
     private final Map<String, Long> choices = new HashMap<>();
-    private final Map<String, Long> reasons = new HashMap<>();
-    private final Map<String, String> examples = new HashMap<>();
-    private final Map<String, Map<String, Long>> steps = new TreeMap<>();
+    private final Reasons reasons = new Reasons();
+    private final StruckSteps steps = new StruckSteps();
     private final Map<String, Long> known = new HashMap<>();
     private final Map<String, KnownCounts> covered = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
@@ -73,40 +65,6 @@ public final class SearchRecord {
     private long leaderChanges;
     private long judgedFaults;
     private long elapsedMillis;
-
-    /** A finding, and the directory of the search that has its files. */
-    public record Located(Entry.Finding finding, Path directory) {
-        Path run() {
-            return directory.resolve(finding.run());
-        }
-
-        public Path scenario() {
-            return directory.resolve(finding.reproduction().scenario());
-        }
-
-        /** The command that runs its scenario from where the files are now, as after a download. */
-        String command() {
-            String recorded = finding.reproduction().command();
-            try {
-                boolean isCurrent = recorded.contains(ReplayLine.command("run", scenario()));
-                return isCurrent || !Files.exists(scenario()) ? recorded : ReplayLine.of(scenario(), run());
-            } catch (IOException | InvalidPathException unreadable) {
-                return recorded;
-            }
-        }
-    }
-
-    /**
-     * An earlier or known finding that the latest invocations did not see.
-     *
-     * @param retried whether its scenario ran and passed
-     */
-    public record Unseen(String id, String description, boolean retried) {
-        public String text() {
-            return (retried ? "Not seen again, and its scenario passed: " : "Not retried: ") + description + " (" + id
-                    + ").";
-        }
-    }
 
     /** The totals of all journals, with the outcome of the latest. One that several directories have counts once. */
     public static SearchRecord read(List<Path> directories) throws IOException {
@@ -163,7 +121,7 @@ public final class SearchRecord {
             end = entry.end();
         }
         if (entry.finding() != null) {
-            findings.put(entry.finding().key() + entry.finding().run(), new Located(entry.finding(), directory));
+            findings.put(entry.finding().key() + entry.finding().run(), new LocatedFinding(entry.finding(), directory));
         }
     }
 
@@ -179,7 +137,7 @@ public final class SearchRecord {
         conclusions.merge(episode.conclusion(), 1L, Long::sum);
         verdict.add(episode);
         episode.choices().forEach(choice -> choices.merge(choice, 1L, Long::sum));
-        episode.steps().forEach(this::strikesAt);
+        steps.learn(episode);
         Entry.Results results = episode.results();
         if (results != null) {
             cleared.addAll(results.cleared());
@@ -195,7 +153,7 @@ public final class SearchRecord {
             occurrences.merge(results == null ? episode.finding() : results.countsFor(), 1L, Long::sum);
         } else if (!episode.conclusion().equals(Conclusion.EXPECTED.text())) {
             // It proves nothing, so what it reached does not count as tried.
-            reasons.merge(firstOfItsKind(episode.reason()), 1L, Long::sum);
+            reasons.add(episode.reason());
             return;
         }
         leaderChanges += episode.leaderChanges();
@@ -203,25 +161,7 @@ public final class SearchRecord {
         episode.tested().forEach(workload -> workloads.merge(workload, 1L, Long::sum));
         episode.situations().forEach(situation -> situations.merge(situation, 1L, Long::sum));
         episode.events().forEach(event -> events.merge(event, 1L, Long::sum));
-        episode.struck().stream()
-                .distinct()
-                .map(strike -> strike.split(" at ", 2))
-                .filter(parts -> parts.length == 2)
-                .forEach(parts -> strikesAt(parts[1]).merge(parts[0], 1L, Long::sum));
-    }
-
-    private Map<String, Long> strikesAt(String step) {
-        return steps.computeIfAbsent(step, unused -> new HashMap<>());
-    }
-
-    /** Reasons are of one kind if their first clauses differ only in numbers. */
-    private String firstOfItsKind(String reason) {
-        String kind = reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
-        if (examples.size() < MAX_REASONS) {
-            examples.putIfAbsent(
-                    kind, reason.length() > REASON_LENGTH ? reason.substring(0, REASON_LENGTH) + "…" : reason);
-        }
-        return examples.getOrDefault(kind, "Other reasons.");
+        steps.addStrikes(episode);
     }
 
     public Conclusion conclusion() {
@@ -281,7 +221,7 @@ public final class SearchRecord {
                 .reduce("", (earlier, later) -> later);
     }
 
-    public List<Unseen> unseen() {
+    public List<UnseenFinding> unseen() {
         Map<String, String> all = new TreeMap<>();
         latest().flatMap(own -> own.starts.stream()).forEach(start -> all.putAll(start.known()));
         groups().forEach(group -> all.put(group.finding().id(), group.finding().description()));
@@ -290,7 +230,7 @@ public final class SearchRecord {
                 .forEach(group -> all.remove(group.finding().id()));
         all.keySet().removeAll(known().keySet());
         return all.entrySet().stream()
-                .map(one -> new Unseen(
+                .map(one -> new UnseenFinding(
                         one.getKey(), one.getValue(), latest().anyMatch(own -> own.cleared.contains(one.getKey()))))
                 .toList();
     }
@@ -358,14 +298,6 @@ public final class SearchRecord {
         return sweeps.values();
     }
 
-    /** A line on how far the crash points got; none if no step was learned. */
-    public List<String> crashPoints() {
-        return steps.isEmpty()
-                ? List.of()
-                : List.of("Faults struck at " + struck() + " of the " + count(steps.size(), "step")
-                        + " by which the store changed its files.");
-    }
-
     /** The sentence on the rate of the faults of one invocation. */
     public String faultRate() {
         double rate = judgedFaults * 60_000.0 / Math.max(1, elapsedMillis);
@@ -376,13 +308,7 @@ public final class SearchRecord {
                 rate);
     }
 
-    /** At how many steps a fault struck in an episode with a verdict. */
-    public long struck() {
-        return steps.values().stream().filter(faults -> !faults.isEmpty()).count();
-    }
-
-    /** Episodes with a verdict, by each learned step and then by the fault that struck there. */
-    public Map<String, Map<String, Long>> steps() {
+    public StruckSteps steps() {
         return steps;
     }
 
@@ -403,11 +329,12 @@ public final class SearchRecord {
     public List<FindingGroup> groups() {
         return FindingGroup.of(
                 List.copyOf(findings.values()),
-                one -> latest().noneMatch(own -> own.findings.containsKey(one.finding.key() + one.finding.run())));
+                one -> latest().noneMatch(own -> own.findings.containsKey(
+                        one.finding().key() + one.finding().run())));
     }
 
     /** Returns the episode that speaks for each of the {@link #groups}. */
-    public List<Located> findings() {
+    public List<LocatedFinding> findings() {
         return groups().stream().map(group -> group.episodes().get(0)).toList();
     }
 
@@ -421,7 +348,10 @@ public final class SearchRecord {
     /** Returns how many episodes had this finding. Earlier releases counted them by its key, or by its run. */
     public long occurrences(FindingGroup group) {
         return group.episodes().stream()
-                .flatMap(one -> Stream.of(one.finding.key() + one.finding.run(), one.finding.key(), one.finding.run()))
+                .flatMap(one -> Stream.of(
+                        one.finding().key() + one.finding().run(),
+                        one.finding().key(),
+                        one.finding().run()))
                 .distinct()
                 .mapToLong(name -> occurrences.getOrDefault(name, 0L))
                 .sum();
@@ -483,9 +413,6 @@ public final class SearchRecord {
 
     /** Why episodes had no verdict, each kind in the words of its first episode; the most frequent first. */
     public List<Map.Entry<String, Long>> reasons() {
-        return reasons.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
-                        .thenComparing(Map.Entry.comparingByKey()))
-                .toList();
+        return reasons.mostFrequentFirst();
     }
 }

@@ -90,7 +90,7 @@ final class SearchVerdict {
                     + "; a third of them must pass";
         }
         boolean onlySweeps = search.scopes.stream().anyMatch(Entry.Scope::needsCrashPoint);
-        if (search.struck() == 0 && onlySweeps) {
+        if (search.steps().struck() == 0 && onlySweeps) {
             return "no fault struck at a step by which the store changes the files of its data directory";
         }
         // The releases that stored no outcome had no sweep.

@@ -179,7 +179,7 @@ final class FindingsTest {
                         .conclusion());
         SearchRecord other = search(out.resolve("d"), KNOWN.replace("}", ", log: gap}"), List.of(KIND), "kill");
         assertEquals(Conclusion.VIOLATED, other.conclusion());
-        assertEquals(List.of(new SearchRecord.Unseen("old", "reported", false)), other.unseen());
+        assertEquals(List.of(new UnseenFinding("old", "reported", false)), other.unseen());
         assertEquals(
                 List.of(),
                 search(out.resolve("e"), KNOWN.replace("}", ", log: défaut}"), List.of(KIND), "kill")
@@ -268,7 +268,7 @@ final class FindingsTest {
         for (int failed : List.of(1, 3)) {
             Entry.Finding shrunk = kept.replayed(failing(failed), true, true);
             String entry =
-                    KnownFindings.snippet(new SearchRecord.Located(shrunk, out)).replace("\"\"", "reported");
+                    KnownFindings.snippet(new LocatedFinding(shrunk, out)).replace("\"\"", "reported");
             assertTrue(isKnown(out, entry, stall, "kill"));
             assertEquals(failed == 3, isKnown(out, entry, stall, "pause"));
             assertEquals(failed == 3, known(out, entry).warnings().toString().contains("under every fault"));
