@@ -128,6 +128,30 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
+    void theFirstClusterOfAReplicatedStoreLosesPowerBeforeItIsReplaced(@ForAll long seed) throws IOException {
+        for (SimulatedStore store : List.of(SimulatedStore.LIGHT_RAFT, SimulatedStore.HEAVY_RAFT)) {
+            List<PlannedEpisode> first = search(store, seed, all -> all.size() == 6).stream()
+                    .map(Ran::episode)
+                    .filter(one -> one.fitted().nodes() == 3
+                            && one.fitted().nodeOptions().isEmpty())
+                    .filter(one -> one.fitted().faults().contains(Fault.parse("unsync-drop all")))
+                    .toList();
+            assertFalse(first.isEmpty(), store.name());
+        }
+    }
+
+    @Property(tries = 2)
+    void theFirstChainsRunOnThreeNodesThatKeepTheirLogs(@ForAll long seed) throws IOException {
+        List<Scenario> chains = minutes(3, SimulatedStore.HEAVY_RAFT, seed).stream()
+                .filter(ran -> ran.episode().strategy().equals("chains"))
+                .map(ran -> ran.episode().fitted())
+                .limit(2)
+                .toList();
+        assertEquals(List.of(3, 3), chains.stream().map(Scenario::nodes).toList());
+        chains.forEach(chain -> assertEquals(Map.of(), chain.nodeOptions()));
+    }
+
+    @Property(tries = 2)
     void aStrategyThatIsLeftOutGetsNoEpisode(@ForAll long seed) throws IOException {
         SimulatedStore store = SimulatedStore.LIGHT_RAFT;
         Scope.Wish wish = new Scope.Wish(

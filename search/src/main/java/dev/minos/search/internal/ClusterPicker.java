@@ -71,8 +71,13 @@ record ClusterPicker(
         Repertoire repertoire = generator.repertoire();
         // The first cluster also takes the first random faults, so that they wait for no second start.
         boolean canOpen = !stage.hasRandomFaults && !context.faults().isEmpty();
-        boolean isNeeded =
-                use.episodes == 0 || canOpen || calibration.isProbeDue(context) || strategies.owesBursts(context);
+        boolean isWanted = !use.isLight
+                && strategies.all().stream().anyMatch(one -> scheduler.isUrgent(one, context, use.episodes));
+        boolean isNeeded = use.episodes == 0
+                || canOpen
+                || isWanted
+                || calibration.isProbeDue(context)
+                || strategies.owesBursts(context);
         boolean lacksMeans = context.faults().isEmpty() && !repertoire.faults().isEmpty();
         boolean isUsedUp = lacksMeans
                 || use.isUsedUp(calibration.profile(), repertoire.sizes().size() > 1);

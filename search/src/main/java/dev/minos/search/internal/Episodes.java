@@ -184,7 +184,7 @@ final class Episodes {
         if (use.isLight && strategies.light(context).isPresent()) {
             return one -> one.goesFirst() || one.keepsNodesUp();
         }
-        return one -> one.goesFirst() || (one.isUrgent(context, use.episodes) && !scheduler.isHeldBack(one));
+        return one -> one.goesFirst() || scheduler.isUrgent(one, context, use.episodes);
     }
 
     private PlannedEpisode fit(

@@ -4,6 +4,7 @@ import dev.minos.scenario.Saturation;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
+import java.time.Duration;
 
 /**
  * Decides how many jobs may run, from the processor time and the memory that a job was measured to use. Jobs end again
@@ -89,6 +90,19 @@ final class JobLimit {
             allowed = Math.max(least, Math.min(wanted, Math.min(most, MOST_JOBS_OF_A_CORE * machine.cores())));
         }
         return allowed;
+    }
+
+    /**
+     * Returns whether a job gives its place to a new one, because its final checks only wait. They must have outlasted the
+     * usual ones by more than the new job's start costs.
+     *
+     * @param replaced so many jobs are still waiting like that
+     */
+    synchronized boolean mayReplace(Duration checking, StoreProfile profile, MachineUse machine, int replaced) {
+        return checking.toMillis() > profile.check() + Math.max(Millis.LEAST_IDLE_WAIT, profile.start())
+                && replaced < Math.min(allowed, most - allowed)
+                && machine.utilization() < ROOMY_UTILIZATION
+                && machine.freeBytes() > MEMORY_MARGIN * bytesOfAJob;
     }
 
     /** Late threads show a CPU quota, and programs outside a container, which the utilization may miss. */

@@ -1,5 +1,6 @@
 package dev.minos.search.internal;
 
+import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import java.util.Comparator;
@@ -96,6 +97,11 @@ final class Scheduler {
     /** Returns whether the strategy's share is halved, because its last episode failed or missed its situation. */
     boolean isHeldBack(Strategy strategy) {
         return account(strategy).halvings > 0;
+    }
+
+    /** Returns whether the strategy goes before others on a cluster that has run so many episodes. */
+    boolean isUrgent(Strategy strategy, DrawContext context, int episodes) {
+        return strategy.isUrgent(context, episodes) && strategy.share(context) > 0 && !isHeldBack(strategy);
     }
 
     private void charge(Strategy author, long millis) {

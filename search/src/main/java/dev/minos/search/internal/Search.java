@@ -1,12 +1,12 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.CannotInjectException;
+import dev.minos.fault.Cluster;
 import dev.minos.fault.Trees;
 import dev.minos.fault.Waiting;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
@@ -14,10 +14,8 @@ import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
-import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.WarmCluster;
-import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
@@ -26,7 +24,6 @@ import dev.minos.search.internal.finding.Findings.Found;
 import dev.minos.search.internal.finding.KnownFindings;
 import dev.minos.search.internal.finding.SearchDirectory;
 import dev.minos.search.internal.finding.SearchRecord;
-import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,7 +31,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +38,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +47,6 @@ import org.jspecify.annotations.Nullable;
  * call {@link #interrupt}.
  */
 public final class Search {
-    /** Faults end with their job or the search, but an episode has at least so long for them. */
-    private static final Duration LEAST_BUDGET = Duration.ofSeconds(3);
-
     /** No episode begins if the start of a cluster would outlast the search by more than this. */
     private static final Duration OVERTIME = Duration.ofSeconds(3);
 
@@ -74,6 +66,7 @@ public final class Search {
     private final AtomicBoolean knowsValues = new AtomicBoolean();
 
     private int mostAtOnce;
+    private int jobsSoFar;
 
     private volatile boolean interrupted;
     /** Further jobs wait for the first cluster, which shows whether the store matches its file. */
@@ -111,7 +104,7 @@ public final class Search {
         this.scope = scope;
         this.directory = directory;
         this.listener = listener;
-        Findings findings = new Findings(directory, setup(system.systems()), settings.known(), listener::line);
+        Findings findings = new Findings(directory, engine.setup(system.systems()), settings.known(), listener::line);
 
         episodes = new Episodes(
                 system,
@@ -135,12 +128,8 @@ public final class Search {
         recorder = new EpisodeRecorder(settings, scope, output, episodes, limit, engine);
     }
 
-    private ScenarioRun.Setup setup(ScenarioRun.Systems systems) {
-        Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere).withDrawnFaults();
-    }
-
-    private final class Engine implements EpisodeRecorder.Engine {
+    /** What the recorder and the jobs see of this search. */
+    private final class Engine implements EpisodeRecorder.Engine, Job.Engine {
         private final long began = System.nanoTime();
 
         @Override
@@ -160,79 +149,31 @@ public final class Search {
                     .filter(other -> !other.equals(spared))
                     .forEach(WarmCluster::interrupt);
         }
-    }
 
-    /** A thread that runs episodes and their replays, on one cluster at a time. */
-    private final class Job extends ForwardingSystems {
-        private final int index;
-        private final ClusterUse use = new ClusterUse();
-        private final Path work;
-        private final WarmCluster warm;
-        private long madeNanos;
-        private final Thread thread;
-        private volatile boolean isUp;
-        private volatile boolean isProbing;
-        private int failuresInARow;
-        private volatile @Nullable SystemUnderTest cluster;
-
-        /** The scenarios that have run on the cluster, the latest first. */
-        private final List<Scenario> latest = new ArrayList<>();
-
-        Job(int index) {
-            super(system.systems());
-            this.index = index;
-            work = index == 0 ? directory.work() : directory.work().resolve("job-" + (index + 1));
-            warm = new WarmCluster(setup(this), work);
-            thread = new Thread(this::run, "search-job-" + (index + 1));
+        @Override
+        public ScenarioRun.Setup setup(ScenarioRun.Systems systems) {
+            Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
+            return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere)
+                    .withDrawnFaults();
         }
 
         @Override
-        public SystemUnderTest make(Scenario scenario, RunDirectory run) throws IOException {
-            madeNanos = System.nanoTime();
-            latest.clear();
-            return super.make(scenario, run);
-        }
-
-        @Override
-        public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
-            // The preflight is no part of a start.
-            Duration took = Duration.ofNanos(System.nanoTime() - madeNanos);
-            StoreProfile.Start start = madeNanos == 0 ? null : Measurements.start(system.cluster(), took);
-            super.whenStarted(system, stopped);
-            hasStarted = true;
-            isUp = true;
-            cluster = system;
-            if (start != null && episodes.started(use, system.cluster(), start)) {
-                recorder.recordScope();
-            }
-            madeNanos = 0;
-        }
-
-        /** A store may refuse all work after an I/O error, so the plan then goes on to its restart. */
-        private boolean mustHeal(PlannedEpisode episode, Duration time) {
-            boolean mustEnd = !episode.isRepeat() && (engine.left().isNegative() || index >= limit.allowed());
-            SystemUnderTest running = cluster;
-            boolean hasStalled = warm.running()
-                    .filter(state -> episode.hasStalled(state.writeGaps().current()))
-                    .isPresent();
-            return (hasStalled || time.compareTo(mustEnd ? LEAST_BUDGET : episode.budget()) > 0)
-                    && (running == null || !Measurements.hasMetError(running.cluster()));
-        }
-
-        private void reportFailover() {
-            warm.running()
-                    .filter(state -> isProbing && state.clientsShallStop())
-                    .ifPresent(state -> episodes.probed(state.writeGaps().longest()));
-        }
-
-        private void run() {
-            try (warm) {
-                while (index < limit.allowed() && !isOver()) {
-                    episode(this);
+        public void work(Job job) {
+            try (job.warm) {
+                while (job.index < limit.allowed() && !job.isReplaced && !isOver()) {
+                    episode(job);
                 }
             } catch (IOException | InterruptedException | RuntimeException | Error e) {
                 failure.compareAndSet(null, e);
                 interrupt();
+            }
+        }
+
+        @Override
+        public void started(ClusterUse use, Cluster cluster, StoreProfile.@Nullable Start start) throws IOException {
+            hasStarted = true;
+            if (start != null && episodes.started(use, cluster, start)) {
+                recorder.recordScope();
             }
         }
     }
@@ -246,8 +187,9 @@ public final class Search {
                     throw new InterruptedException();
                 }
                 jobs.removeIf(job -> !job.thread.isAlive());
-                jobs.forEach(Job::reportFailover);
-                admit(allowedJobs());
+                MachineUse machine = MachineUse.sample();
+                jobs.forEach(job -> replaceIfWaiting(job, machine));
+                admit(allowedJobs(machine));
             }
         } catch (InterruptedException | RuntimeException e) {
             interrupt();
@@ -260,12 +202,24 @@ public final class Search {
         rethrow(failure.get());
     }
 
-    private int allowedJobs() {
-        MachineUse machine = MachineUse.sample();
+    /** The final checks of a broken store wait for many seconds, in which its place should not be idle. */
+    private void replaceIfWaiting(Job job, MachineUse machine) {
+        Duration checking = job.watch(episodes);
+        int replaced = jobs.size() - placed().size();
+        if (limit.mayReplace(checking, episodes.profile(), machine, replaced)) {
+            job.isReplaced = true;
+        }
+    }
+
+    private List<Job> placed() {
+        return jobs.stream().filter(job -> !job.isReplaced).toList();
+    }
+
+    private int allowedJobs(MachineUse machine) {
         StoreProfile profile = episodes.profile();
         limit.learnRestart(machine.cores(), profile, episodes.hasLightWork());
-        int started = (int) jobs.stream().filter(job -> job.isUp).count();
-        int allowed = limit.learn(machine, Math.max(1, jobs.size()), started);
+        int started = (int) placed().stream().filter(job -> job.isUp).count();
+        int allowed = limit.learn(machine, Math.max(1, placed().size()), started);
         boolean waits =
                 episodes.awaitsFailover() && engine.elapsed().toMillis() < profile.start() + Millis.WAIT_FOR_FAILOVER;
         return hasStarted && !waits ? allowed : 1;
@@ -281,8 +235,10 @@ public final class Search {
 
     private synchronized void admit(int allowed) {
         for (int index = 0; index < allowed; index++) {
-            if (!jobs.stream().map(job -> job.index).toList().contains(index)) {
-                Job job = new Job(index);
+            if (!placed().stream().map(job -> job.index).toList().contains(index)) {
+                Path work =
+                        ++jobsSoFar == 1 ? directory.work() : directory.work().resolve("job-" + jobsSoFar);
+                Job job = new Job(index, work, system.systems(), engine);
                 jobs.add(job);
                 job.thread.start();
             }
@@ -301,7 +257,7 @@ public final class Search {
 
     private void episode(Job job) throws IOException, InterruptedException {
         job.use.isLight = !limit.mayRestart(job.index);
-        job.use.jobs = jobs.size();
+        job.use.jobs = Math.max(1, placed().size());
         PlannedEpisode next = episodes.next(recorder.nextNumber(), job.use);
         if (job.use.owner != null && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
             // The data of other episodes would disturb its owner.
@@ -344,7 +300,8 @@ public final class Search {
         List<RunResult> results;
         try {
             job.isProbing = next.isProbe();
-            job.warm.limit(time -> job.mustHeal(next, time));
+            job.warm.limit(
+                    time -> job.mustHeal(next, time, engine.left().isNegative() || job.index >= limit.allowed()));
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);
@@ -397,7 +354,7 @@ public final class Search {
         if (interrupted || recorder.isSatisfied()) {
             return;
         }
-        if (mostAtOnce > settings.jobs() && (limit.giveUp() || job.index >= settings.jobs())) {
+        if (jobsSoFar > settings.jobs() && (limit.giveUp() || job.index >= settings.jobs())) {
             episodes.postpone(next);
             listener.line("jobs     " + settings.jobs() + ", since an episode could not run beside others: "
                     + Reason.of(cause));

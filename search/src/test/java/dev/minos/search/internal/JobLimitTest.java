@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,27 @@ final class JobLimitTest {
         assertEquals(4, simulate(2, 24, 0.4, 1, 60));
         limit.learnRestart(2, profile(9_000, 1_200), false);
         assertEquals(2, limit.allowed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "256, 6, 0.3, 20, 0, true",
+        // The wait is shorter than a start.
+        "256, 4, 0.3, 20, 0, false",
+        // The store is still working, or the memory is short.
+        "256, 6, 0.9, 20, 0, false",
+        "256, 6, 0.3, 0, 0, false",
+        // Each place has one waiting job at most, and --jobs is exact.
+        "256, 6, 0.3, 20, 1, false",
+        "1, 6, 0.3, 20, 0, false"
+    })
+    void aJobWhoseFinalChecksOnlyWaitIsReplaced(
+            int most, int seconds, double utilization, long freeGib, int replaced, boolean expected) {
+        StoreProfile profile = StoreProfile.UNKNOWN.after(new StoreProfile.Start(5_000, 5_000));
+        MachineUse machine = new MachineUse(2, utilization, GIB, freeGib * GIB);
+        assertEquals(
+                expected,
+                new JobLimit(1, most, true).mayReplace(Duration.ofSeconds(seconds), profile, machine, replaced));
     }
 
     @Test

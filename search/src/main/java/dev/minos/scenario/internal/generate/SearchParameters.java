@@ -273,6 +273,9 @@ public interface SearchParameters {
         /** Further jobs of a heavy store wait so long for its failover time, since they would otherwise begin with restarts. */
         long WAIT_FOR_FAILOVER = 10_000;
 
+        /** Final checks that take this much longer than usual are waiting for the store, so their job may be replaced. */
+        long LEAST_IDLE_WAIT = 3_000;
+
         long MOST_FAULT_TIME = 40_000;
         long LEAST_CLUSTER_LIFE = 10_000;
 

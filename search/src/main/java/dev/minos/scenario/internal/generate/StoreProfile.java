@@ -172,6 +172,11 @@ public record StoreProfile(
         return Math.max(Decay.STRONG, Math.min(1, Millis.USUAL_RECOVERY / (1.0 + Math.max(restart(), nodeStart))));
     }
 
+    /** The strategies that break replication begin with this share, since the others mostly restart nodes. */
+    public double openingShare() {
+        return Math.min(Share.MOST_REPLICATION, (double) start / Millis.START_PER_REPLICATION_SHARE);
+    }
+
     /** Returns whether a few of its clusters can keep the processors busy, as those of JVMs do. */
     public boolean isHeavy() {
         return startCpu >= Millis.START_CPU_AT_LEAST_RATE;

@@ -11,7 +11,6 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
@@ -113,15 +112,14 @@ public final class Replication implements Strategy {
         return "replication";
     }
 
-    /** The other strategies mostly restart nodes, so the opening has the more of the time, the more a start costs. */
     @Override
     public double share(DrawContext context) {
         if (!suits(context) || !context.profile().failsOver()) {
             return 0;
         }
-        double opening = (double) context.profile().start() / Millis.START_PER_REPLICATION_SHARE;
+
         return scripts < OPENING_SCRIPTS && context.affordsFailovers()
-                ? Math.max(Share.REPLICATION, Math.min(Share.MOST_REPLICATION, opening))
+                ? Math.max(Share.REPLICATION, context.profile().openingShare())
                 : Share.REPLICATION;
     }
 

@@ -1,6 +1,9 @@
 package dev.minos.scenario.internal.strategy;
 
 import dev.minos.fault.Need;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
@@ -8,9 +11,15 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.util.List;
+import java.util.Set;
 
 /** Many changes of the leader in one episode, with faults around each election. This finds most mistakes in consensus. */
 public final class Chains implements Strategy {
+    /** So many episodes take each of the main short chains once or twice. */
+    private static final int OPENING_EPISODES = 4;
+
+    private int opened;
+
     static boolean suit(DrawContext context) {
         return context.affordsFailovers()
                 && context.size() >= 3
@@ -28,11 +37,36 @@ public final class Chains implements Strategy {
     /** Without a leader, their faults have no elections to aim at. */
     @Override
     public double share(DrawContext context) {
-        return !suit(context) ? 0 : context.repertoire().reportsLeader() ? Share.CHAINS : Share.CHAINS_WITHOUT_LEADER;
+        if (!suit(context)) {
+            return 0;
+        }
+        double usual = context.repertoire().reportsLeader() ? Share.CHAINS : Share.CHAINS_WITHOUT_LEADER;
+        return isOpening(context) && suitsShortChains(context.cluster())
+                ? usual + context.profile().openingShare()
+                : usual;
+    }
+
+    private boolean isOpening(DrawContext context) {
+        return opened < OPENING_EPISODES
+                && context.elects()
+                && context.repertoire().sizes().contains(3);
+    }
+
+    /** They are written for three nodes, and a snapshot would repair what most of them leave behind. */
+    private static boolean suitsShortChains(ClusterSettings cluster) {
+        return cluster.nodes() == 3 && !cluster.snapshotsOften();
+    }
+
+    @Override
+    public ClusterRequirements requirements(DrawContext usual) {
+        return isOpening(usual) ? new ClusterRequirements(3, Set.of(), Snapshots.AS_SHIPPED) : ClusterRequirements.ANY;
     }
 
     @Override
     public Draft draw(DrawContext context) {
+        if (suitsShortChains(context.cluster())) {
+            opened++;
+        }
         long election = context.profile().election() + context.profile().slack();
 
         // The chains pay for the final reads, and then end, so that those find what a later fault would repair.

@@ -58,6 +58,15 @@ public final class Outages implements Strategy {
         return context.crashes().isEmpty() ? 0 : share * context.profile().crashYield();
     }
 
+    /** Replication keeps to clusters whose disks cannot fail, so one that has such disks loses power before it is replaced. */
+    @Override
+    public boolean isUrgent(DrawContext context, int episodesOfCluster) {
+        return context.elects()
+                && context.size() >= 3
+                && episodesOfCluster > 0
+                && untried(context).stream().anyMatch(crash -> crash.kind() == FaultKind.UNSYNC_DROP);
+    }
+
     @Override
     public boolean suitsOneNode() {
         return true;
@@ -75,7 +84,9 @@ public final class Outages implements Strategy {
         // A node may lose only the writes of one fsync, and few crashes fall between two steps of a commit.
         long rounds = Math.max(1, Math.min(MOST_ROUNDS, MILLIS / (500 + context.serving())));
         for (int round = 0; round < rounds || (round < MOST_ROUNDS && context.hasRoomAfter(steps)); round++) {
-            List<FaultTemplate> first = untried(context);
+            // A power failure shows all that a kill does, and a slow store has time for only one round.
+            List<FaultTemplate> first = Choices.preferring(
+                    untried(context), one -> context.elects() && one.kind() == FaultKind.UNSYNC_DROP);
             FaultTemplate crash = choices.leastTried(
                     "outage of " + context.size(),
                     first.isEmpty() ? context.crashes() : first,

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +42,7 @@ public final class SearchRecord {
     private final Map<String, Long> choices = new HashMap<>();
     private final Reasons reasons = new Reasons();
     private final StruckSteps steps = new StruckSteps();
-    private final Map<String, Long> known = new HashMap<>();
-    private final Map<String, KnownCounts> covered = new HashMap<>();
-    private final Set<String> cleared = new HashSet<>();
+    private final KnownTotals known = new KnownTotals();
     final Set<String> listedFaults = new LinkedHashSet<>();
 
     private final Coverage coverage = new Coverage(scopes);
@@ -140,12 +137,7 @@ public final class SearchRecord {
         steps.learn(episode);
         Entry.Results results = episode.results();
         if (results != null) {
-            cleared.addAll(results.cleared());
-            results.known().forEach(name -> known.merge(name, 1L, Long::sum));
-            results.covered().stream()
-                    .collect(Collectors.groupingBy(Entry.Covered::entry))
-                    .forEach((name, failures) -> covered.computeIfAbsent(name, unused -> new KnownCounts())
-                            .add(failures));
+            known.add(results);
         }
         if (results != null && !results.findings().isEmpty()) {
             results.findings().forEach(finding -> occurrences.merge(finding, 1L, Long::sum));
@@ -193,17 +185,16 @@ public final class SearchRecord {
 
     /** Returns in how many episodes the latest invocations saw each known finding, by its name. */
     public Map<String, Long> known() {
-        Map<String, Long> all = new TreeMap<>();
-        latest().forEach(own -> own.known.forEach((name, times) -> all.merge(name, times, Long::sum)));
-        return all;
+        return latestKnown().episodes();
     }
 
     /** Returns what each known finding covered in the latest invocations, by its name. */
     public Map<String, KnownCounts> covered() {
-        Map<String, KnownCounts> all = new TreeMap<>();
-        latest().forEach(own -> own.covered.forEach((name, counts) ->
-                all.computeIfAbsent(name, unused -> new KnownCounts()).add(counts)));
-        return all;
+        return latestKnown().covered();
+    }
+
+    private KnownTotals latestKnown() {
+        return KnownTotals.sum(latest().map(own -> own.known));
     }
 
     public List<String> knownLines() {
@@ -231,7 +222,7 @@ public final class SearchRecord {
         all.keySet().removeAll(known().keySet());
         return all.entrySet().stream()
                 .map(one -> new UnseenFinding(
-                        one.getKey(), one.getValue(), latest().anyMatch(own -> own.cleared.contains(one.getKey()))))
+                        one.getKey(), one.getValue(), latestKnown().wasCleared(one.getKey())))
                 .toList();
     }
 
