@@ -101,9 +101,9 @@ final class Calibration {
         }
     }
 
-    /** Takes the probe's stall as the failover time until the probe has a verdict. Only a reported leader was surely removed. */
-    void healed(long stall) {
-        provisional = scope.needsFailover() && probe.showsFailover(stall) ? stall : 0;
+    /** Takes what the probe has shown as the failover time until it has a verdict. Only a reported leader was surely removed. */
+    void healed(long stall, long length) {
+        provisional = scope.needsFailover() ? probe.provisional(stall, length) : 0;
     }
 
     /** The election timeout of the cluster may be why an episode could not run. */

@@ -129,9 +129,9 @@ final class Episodes {
         return profile().isHeavy() && hasLightWork() && calibration.awaitsFailover(shipped());
     }
 
-    /** The probe's fault has been healed, and the writes had stopped for this long. Its final checks may take much longer. */
-    synchronized void probed(Duration stall) {
-        calibration.healed(stall.toMillis());
+    /** The probe's fault has been healed after this length, with this stall of the writes. Its final checks may take much longer. */
+    synchronized void probed(Duration stall, Duration length) {
+        calibration.healed(stall.toMillis(), length.toMillis());
     }
 
     private DrawContext shipped() {

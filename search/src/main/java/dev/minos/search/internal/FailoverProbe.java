@@ -125,9 +125,13 @@ final class FailoverProbe implements Strategy.First {
         return draft;
     }
 
-    /** Returns whether writes that stopped for so long in a measurement have resumed before its fault was healed. */
-    boolean showsFailover(long stall) {
-        return measuring != null && stall >= Millis.LEAST_FAILOVER && stall < IMPATIENT_WAIT / 2;
+    /**
+     * Returns the failover time that a measurement shows once its fault is healed, or 0. A leader that lingers causes no
+     * stall, but its fault then lasts until another is elected.
+     */
+    long provisional(long stall, long length) {
+        long shown = leaderLingers ? Math.max(stall, length * 2 / 3) : stall;
+        return measuring != null && shown >= Millis.LEAST_FAILOVER && shown < IMPATIENT_WAIT / 2 ? shown : 0;
     }
 
     /** A lease takes seconds to end, so impatient clients would only overload the store with new connections. */

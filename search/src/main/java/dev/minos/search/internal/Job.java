@@ -106,7 +106,9 @@ final class Job extends ForwardingSystems {
     Duration watch(Episodes episodes) {
         Optional<RunState> checking = warm.running().filter(RunState::clientsShallStop);
         checking.filter(any -> isProbing)
-                .ifPresent(state -> episodes.probed(state.writeGaps().longest()));
+                .ifPresent(state -> episodes.probed(
+                        state.writeGaps().longest(),
+                        Duration.ofMillis(state.phaseMillis().getOrDefault("running", 0L))));
         checkSeconds = checking.isPresent() ? checkSeconds + 1 : 0;
         return Duration.ofSeconds(checkSeconds);
     }

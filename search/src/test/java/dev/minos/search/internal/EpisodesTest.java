@@ -190,7 +190,7 @@ final class EpisodesTest {
         assertTrue(episodes.next(1, new ClusterUse()).isProbe());
         assertTrue(episodes.next(2, new ClusterUse()).author() instanceof Bursts);
 
-        episodes.probed(Duration.ofMillis(2_345));
+        episodes.probed(Duration.ofMillis(2_345), Duration.ofSeconds(6));
 
         assertEquals(2_345, episodes.profile().failover());
         ClusterUse light = new ClusterUse();
@@ -209,7 +209,7 @@ final class EpisodesTest {
     void aProbeUnderWhichTheStoreNeverServedShowsNoFailover() {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         PlannedEpisode probe = episodes.next(1, new ClusterUse());
-        episodes.probed(Duration.ofSeconds(12));
+        episodes.probed(Duration.ofSeconds(12), Duration.ofSeconds(12));
         assertFalse(episodes.profile().knowsFailover());
         assertFalse(probe.hasStalled(Duration.ofHours(1)));
     }
@@ -258,6 +258,9 @@ final class EpisodesTest {
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));
         assertEquals(Trigger.Event.NEW_LEADER, second.triggers().get(0).event());
         assertEquals(Duration.ofSeconds(90), second.timing().recoverWithin());
+
+        episodes.probed(Duration.ofMillis(20), Duration.ofMillis(4_500));
+        assertEquals(3_000, episodes.profile().failover());
     }
 
     private static List<String> families(PlannedEpisode episode) {

@@ -21,6 +21,10 @@ record Disruption(FaultWindow fault, List<String> nodes, String leader, List<Str
         return impact().stopsNodes() && fault.nodes().contains(node);
     }
 
+    boolean crashes(String node) {
+        return impact() == Impact.ENDS && stops(node);
+    }
+
     boolean cuts(String from, String to) {
         return impact().silencesLinks() && fault.links().contains(from + ">" + to);
     }
@@ -53,6 +57,11 @@ record Disruption(FaultWindow fault, List<String> nodes, String leader, List<Str
     /** Returns whether another node took over from the absent leader, and the store acknowledged a write. */
     boolean failsOver() {
         return removesLeader() && !successors.isEmpty() && hasWrites;
+    }
+
+    /** A leader that is cut off goes on taking writes, so it returns with entries that no majority has. */
+    boolean deposesByCut() {
+        return failsOver() && impact().silencesLinks();
     }
 
     /** Returns whether it struck while the other was active, so that the other's nodes had no time to catch up. */

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.replication;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
@@ -11,6 +12,7 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
@@ -22,7 +24,9 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Takes a replicated store through one {@link Situation} after another, those first that no episode has reached. */
@@ -48,10 +52,21 @@ public final class Replication implements Strategy {
     /** A situation that no episode with a verdict has reached is drawn so many times as often. */
     private static final double UNREACHED_WEIGHT = 3;
 
-    /** So is one that needs five nodes, which not every cluster has. */
-    private static final double OF_FIVE_WEIGHT = 3;
+    /** One that needs five nodes, which not every cluster has, is drawn so many times as often. */
+    private static final double OF_FIVE_WEIGHT = 6;
 
-    private final Set<String> reached = new HashSet<>();
+    private static final Map<FaultKind, Situation> LOSSES = Map.of(
+            FaultKind.ISOLATE,
+            Situation.LEADER_CUT_OFF,
+            FaultKind.PAUSE,
+            Situation.LEADER_PAUSED,
+            FaultKind.KILL,
+            Situation.LEADER_CRASHED);
+
+    /** The situations of the episodes that have passed, and of those with a finding. */
+    private final Set<String> passed = new HashSet<>();
+
+    private final Set<String> failed = new HashSet<>();
     private final Map<Setup, Integer> scriptsBySetup = new EnumMap<>(Setup.class);
     private int scripts;
 
@@ -155,7 +170,7 @@ public final class Replication implements Strategy {
             Situation next = context.choices()
                     .leastTried(
                             "situation of " + context.size(), possible, Situation::text, one -> weight(one, context));
-            steps.addAll(Scripts.draw(next, context, scripts < QUICK_SCRIPTS ? 0 : killWeight(context)));
+            steps.addAll(Scripts.draw(next, context, removals(context)));
             scriptsBySetup.merge(Setup.of(context.cluster()), 1, Integer::sum);
             scripts++;
         }
@@ -163,10 +178,27 @@ public final class Replication implements Strategy {
     }
 
     private double weight(Situation situation, DrawContext context) {
-        double ofKills = Scripts.kinds(situation, context).contains(FaultKind.KILL) ? killWeight(context) : 1;
-        return (reached.contains(situation.text()) ? 1 : UNREACHED_WEIGHT)
+        List<FaultKind> kinds = Scripts.kinds(situation, context);
+        double ofKills = kinds.contains(FaultKind.KILL) ? killWeight(context) : 1;
+        boolean isUnreached = !passed.contains(situation.text()) && !failed.contains(situation.text());
+        // A longer script passes through the situations of shorter ones.
+        return (isUnreached ? UNREACHED_WEIGHT : avoidance(situation))
+                * kinds.size()
                 * (situation.needsFiveNodes() ? OF_FIVE_WEIGHT : 1)
                 * (scripts < QUICK_SCRIPTS ? Math.pow(ofKills, QUICK_SCRIPTS) : ofKills);
+    }
+
+    /** A bug that every loss of the leader of one kind runs into would end each script at its first step. */
+    private double avoidance(Situation situation) {
+        return failed.contains(situation.text()) && !passed.contains(situation.text()) ? Decay.RARE : 1;
+    }
+
+    private Scripts.Removals removals(DrawContext context) {
+        double ofKills = scripts < QUICK_SCRIPTS && failed.isEmpty() ? 0 : killWeight(context);
+        ToDoubleFunction<FaultKind> usual =
+                kind -> kind == FaultKind.ISOLATE ? 1 : kind == FaultKind.PAUSE ? Decay.STRONG : Decay.HALF * ofKills;
+        return new Scripts.Removals(
+                usual, kind -> usual.applyAsDouble(kind) * avoidance(Objects.requireNonNull(LOSSES.get(kind))));
     }
 
     /** A kill is drawn less often than a cut, by the time that its restart adds to a step. */
@@ -178,7 +210,9 @@ public final class Replication implements Strategy {
     @Override
     public void learn(Outcome any) {
         if (any.hasPassed()) {
-            reached.addAll(any.situations());
+            passed.addAll(any.situations());
+        } else if (any.conclusion() == Conclusion.VIOLATED) {
+            failed.addAll(any.situations());
         }
     }
 

@@ -12,6 +12,7 @@ import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.When;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -43,11 +44,20 @@ final class Scripts {
     /** A store that does not serve under a fault is waited for until that is a violation. */
     private final long patience;
 
-    private final double killWeight;
+    private final Removals removals;
     private final List<Plan.Step> steps = new ArrayList<>();
 
-    private Scripts(DrawContext context, Choices choices, double killWeight) {
-        this.killWeight = killWeight;
+    /** The weights of the ways to take a follower away, and a leader. */
+    record Removals(ToDoubleFunction<FaultKind> ofFollower, ToDoubleFunction<FaultKind> ofLeader) {
+        static final Removals WITHOUT_KILLS = new Removals(Removals::unlessKill, Removals::unlessKill);
+
+        private static double unlessKill(FaultKind kind) {
+            return kind == FaultKind.KILL ? 0 : 1;
+        }
+    }
+
+    private Scripts(DrawContext context, Choices choices, Removals removals) {
+        this.removals = removals;
         this.context = context;
         this.choices = choices;
         this.last = context.size() - 1;
@@ -55,14 +65,13 @@ final class Scripts {
         this.patience = context.recovery() + 2 * Millis.BEYOND_A_STALL;
     }
 
-    /** @param killWeight from 0 to 1, for the nodes that could also be cut off or paused */
-    static List<Plan.Step> draw(Situation situation, DrawContext context, double killWeight) {
-        return new Scripts(context, context.choices(), killWeight).write(situation);
+    static List<Plan.Step> draw(Situation situation, DrawContext context, Removals removals) {
+        return new Scripts(context, context.choices(), removals).write(situation);
     }
 
     /** Returns the kinds of fault that a script needs. No choice is counted. */
     static List<FaultKind> kinds(Situation situation, DrawContext context) {
-        return new Scripts(context, new Choices(), 0)
+        return new Scripts(context, new Choices(), Removals.WITHOUT_KILLS)
                 .write(situation).stream()
                         .map(step -> FaultKind.of(step.fault()))
                         .toList();
@@ -82,11 +91,13 @@ final class Scripts {
             case STALE_VOTER -> staleVoter();
             case RETURNED_NODE_NEEDED -> returnedNodeNeeded();
             case MISSED_TERMS -> missedTerms();
-            case CAUGHT_UP_NODE_LEADS -> caughtUpNodeLeads();
+            case CAUGHT_UP_NODE_LEADS -> untilServed(afterLag(), removal(Alias.IT));
+            case DEPOSED_LEADER_LEADS -> untilServed(afterDeposal(), removal(Alias.IT));
+            case DEPOSED_LEADER_RESTARTED -> deposedLeaderRestarted();
+            case CAUGHT_UP_NODE_RESTARTED -> caughtUpNodeRestarted();
             case CATCH_UP_INTERRUPTED -> catchUpInterrupted();
             case FOLLOWER_RESTARTED -> followerRestarted();
-            case SNAPSHOT_RECEIVED ->
-                until(begin(), removal(anyFollower()), choices.between(MANY_WRITES / 3.0, MANY_WRITES));
+            case SNAPSHOT_RECEIVED -> until(begin(), removal(anyFollower()), manyWrites());
         };
         steps.add(end);
         return steps;
@@ -122,8 +133,7 @@ final class Scripts {
     /** The deposed leader returns with entries to overwrite, and the new one has no majority without it. */
     private Plan.Step returnedNodeNeeded() {
         hold(begin(), removal(leaderAnd(followers(last - spare + 2, last))));
-        When served = When.instead(0).on(Event.NEW_LEADER, elections(0.5, 1.5), patience);
-        return untilServed(served, removal(followers(2, spare + 1)));
+        return untilServed(afterSuccession(), removal(followers(2, spare + 1)));
     }
 
     private Plan.Step missedTerms() {
@@ -132,11 +142,43 @@ final class Scripts {
         return untilServed(atNewLeader(), apart);
     }
 
-    /** Two minorities fall behind in turn. The first must then provide the leader, which brings the second up to date. */
-    private Plan.Step caughtUpNodeLeads() {
+    /**
+     * Two minorities fall behind in turn. From the returned moment, the first, with {@code other-1}, must provide the next
+     * leader, which then brings the second up to date.
+     */
+    private When afterLag() {
         hold(begin(), removal(followers(1, spare)));
-        hold(afterWrites(), removal(followers(last - spare + 1, last)));
-        return untilServed(afterWrites(), removal(Alias.IT));
+        // A node catches up in other ways after a long absence: from the log on disk, or from a snapshot.
+        boolean isLong = choices.either("long lag", context.cluster().snapshotsOften() ? Decay.STRONG : 1);
+        hold(isLong ? afterWrites(manyWrites()) : afterWrites(), removal(followers(last - spare + 1, last)));
+        return afterWrites();
+    }
+
+    /** The same, but the first minority has the leader, and so returns with entries to overwrite. */
+    private When afterDeposal() {
+        hold(begin(), deposal());
+        hold(afterSuccession(), removal(followers(2, spare + 1)));
+        return afterWrites();
+    }
+
+    /** Only a leader that is cut off goes on taking writes. */
+    private String deposal() {
+        return removal(FaultKind.ISOLATE, leaderAnd(followers(last - spare + 2, last)));
+    }
+
+    /** The writes then depend on it, with the log that it has recovered. */
+    private Plan.Step deposedLeaderRestarted() {
+        hold(begin(), deposal());
+        steps.add(afterSuccession().inject(Fault.parse("kill " + Alias.other(1)), 1));
+        return untilServed(When.with(0), removal(followers(2, spare + 1)));
+    }
+
+    /** The leader is lost at that moment, so that nothing repairs what the node has recovered before it votes or leads. */
+    private Plan.Step caughtUpNodeRestarted() {
+        boolean wasLeader = choices.either("restart of a former leader", 1) && has(FaultKind.ISOLATE);
+        When repaired = wasLeader ? afterDeposal() : afterLag();
+        steps.add(repaired.inject(Fault.parse("kill " + Alias.other(1)), 1));
+        return untilServed(When.with(0), removal(Alias.IT));
     }
 
     private Plan.Step catchUpInterrupted() {
@@ -163,9 +205,21 @@ final class Scripts {
         return When.instead(0).on(Event.NEW_LEADER, delay, patience);
     }
 
+    /** Returns a moment at which a new leader has entries of its own. */
+    private When afterSuccession() {
+        return When.instead(0).on(Event.NEW_LEADER, elections(0.5, 1.5), patience);
+    }
+
     private When afterWrites() {
-        return When.instead(DRAINED)
-                .on(Event.WRITE, String.valueOf(choices.between(FEW_WRITES, SOME_WRITES)), 0, patience);
+        return afterWrites(choices.between(FEW_WRITES, SOME_WRITES));
+    }
+
+    private When afterWrites(long writes) {
+        return When.instead(DRAINED).on(Event.WRITE, String.valueOf(writes), 0, patience);
+    }
+
+    private long manyWrites() {
+        return choices.between(MANY_WRITES / 3.0, MANY_WRITES);
     }
 
     /** Adds a fault that the next step ends. */
@@ -194,11 +248,13 @@ final class Scripts {
     private String removal(String nodes) {
         List<FaultKind> kinds =
                 Choices.preferring(List.of(FaultKind.ISOLATE, FaultKind.PAUSE, FaultKind.KILL), this::has);
-        FaultKind kind = choices.leastTried("removal", kinds, FaultKind::verb, one -> switch (one) {
-            case ISOLATE -> 1;
-            case PAUSE -> Decay.STRONG;
-            default -> Decay.HALF * killWeight;
-        });
+        FaultKind kind = nodes.startsWith(Alias.IT)
+                ? choices.leastTried("removal of the leader", kinds, FaultKind::verb, removals.ofLeader)
+                : choices.leastTried("removal", kinds, FaultKind::verb, removals.ofFollower);
+        return removal(kind, nodes);
+    }
+
+    private static String removal(FaultKind kind, String nodes) {
         return (kind == FaultKind.ISOLATE && nodes.contains(",") ? FaultKind.PARTITION : kind).verb() + " " + nodes;
     }
 

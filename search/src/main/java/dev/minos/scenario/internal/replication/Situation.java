@@ -36,6 +36,12 @@ public enum Situation {
     MISSED_TERMS("a node misses two changes of the leader"),
     /** It then passes on what it has received by catching up, as in ZOOKEEPER-4925. */
     CAUGHT_UP_NODE_LEADS("a node that has missed writes is elected later"),
+    /** It must not pass on the entries that it has had to overwrite (§3.5). */
+    DEPOSED_LEADER_LEADS("a leader that was cut off and replaced is elected again"),
+    /** It recovers entries that no majority has, and must still give them up. */
+    DEPOSED_LEADER_RESTARTED("a leader that was cut off and replaced restarts before it returns"),
+    /** A truncation or a snapshot must have reached its disk as a whole (§3.8, §5.1). */
+    CAUGHT_UP_NODE_RESTARTED("a node that has missed writes returns, and restarts later"),
     /** As in ZOOKEEPER-4785. */
     CATCH_UP_INTERRUPTED("a node or its leader is lost while that node catches up"),
     /** It must remember its term, its vote and its log (§3.8). */
@@ -69,8 +75,7 @@ public enum Situation {
 
     boolean isIn(Timeline run) {
         return switch (this) {
-            case LEADER_CUT_OFF ->
-                run.any(one -> one.failsOver() && one.impact().silencesLinks());
+            case LEADER_CUT_OFF -> run.any(Disruption::deposesByCut);
             case LEADER_PAUSED -> run.any(one -> one.failsOver() && one.impact() == Impact.PAUSES);
             case LEADER_CRASHED -> run.any(one -> one.failsOver() && one.impact() == Impact.ENDS);
             case SUCCESSOR_LOST ->
@@ -93,6 +98,15 @@ public enum Situation {
             case CAUGHT_UP_NODE_LEADS ->
                 run.any(one ->
                         run.elected(one.fault().toNanos(), Long.MAX_VALUE).anyMatch(one.behind()::contains));
+            case DEPOSED_LEADER_LEADS ->
+                run.any(one -> one.deposesByCut()
+                        && run.elected(one.fault().toNanos(), Long.MAX_VALUE).anyMatch(one.leader()::equals));
+            case DEPOSED_LEADER_RESTARTED ->
+                run.anyOverlap((first, next) -> first.deposesByCut() && next.crashes(first.leader()));
+            case CAUGHT_UP_NODE_RESTARTED ->
+                run.any(first ->
+                        run.any(next -> first.fault().toNanos() < next.fault().fromNanos()
+                                && first.behind().stream().anyMatch(next::crashes)));
             case CATCH_UP_INTERRUPTED ->
                 run.events(Trigger.Event.CATCH_UP).anyMatch(event -> run.any(one -> interrupts(one, event)));
             case FOLLOWER_RESTARTED ->

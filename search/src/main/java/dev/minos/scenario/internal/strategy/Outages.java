@@ -30,6 +30,9 @@ public final class Outages implements Strategy {
     private static final long MILLIS = 3_500;
     private static final int MOST_ROUNDS = 5;
 
+    /** A replicated store that starts slowly may get no other power failures in a short search. */
+    private static final int OPENING_ROUNDS = 3;
+
     /** The kinds of crash that have been drawn for all nodes of a cluster of the usual size, and of a spare one. */
     private final Set<List<Object>> tried = new HashSet<>();
 
@@ -61,10 +64,14 @@ public final class Outages implements Strategy {
     /** Replication keeps to clusters whose disks cannot fail, so one that has such disks loses power before it is replaced. */
     @Override
     public boolean isUrgent(DrawContext context, int episodesOfCluster) {
-        return context.elects()
-                && context.size() >= 3
-                && episodesOfCluster > 0
-                && untried(context).stream().anyMatch(crash -> crash.kind() == FaultKind.UNSYNC_DROP);
+        return episodesOfCluster > 0 && !firstPowerFailure(context).isEmpty();
+    }
+
+    /** Returns the power failure if a store with elections has not had it on a whole cluster. */
+    private List<FaultTemplate> firstPowerFailure(DrawContext context) {
+        return untried(context).stream()
+                .filter(crash -> context.elects() && context.size() >= 3 && crash.kind() == FaultKind.UNSYNC_DROP)
+                .toList();
     }
 
     @Override
@@ -82,11 +89,11 @@ public final class Outages implements Strategy {
         Choices choices = context.choices();
         List<Plan.Step> steps = new ArrayList<>();
         // A node may lose only the writes of one fsync, and few crashes fall between two steps of a commit.
-        long rounds = Math.max(1, Math.min(MOST_ROUNDS, MILLIS / (500 + context.serving())));
+        List<FaultTemplate> opening = firstPowerFailure(context);
+        long rounds = Math.max(
+                opening.isEmpty() ? 1 : OPENING_ROUNDS, Math.min(MOST_ROUNDS, MILLIS / (500 + context.serving())));
         for (int round = 0; round < rounds || (round < MOST_ROUNDS && context.hasRoomAfter(steps)); round++) {
-            // A power failure shows all that a kill does, and a slow store has time for only one round.
-            List<FaultTemplate> first = Choices.preferring(
-                    untried(context), one -> context.elects() && one.kind() == FaultKind.UNSYNC_DROP);
+            List<FaultTemplate> first = opening.isEmpty() ? untried(context) : opening;
             FaultTemplate crash = choices.leastTried(
                     "outage of " + context.size(),
                     first.isEmpty() ? context.crashes() : first,

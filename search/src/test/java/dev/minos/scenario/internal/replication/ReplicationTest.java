@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
@@ -18,12 +19,17 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.CrashPointsTest;
 import dev.minos.system.internal.spi.Promises;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,7 +59,8 @@ final class ReplicationTest {
     void aScriptBeginsAtAWriteAndEndsWithWritesUnlessTheStoreNeedNotServe() {
         Set<Situation> unserved = Set.of(Situation.LEADER_DEAF, Situation.PARTIAL_PARTITION, Situation.NO_MAJORITY);
         for (Situation situation : Situation.values()) {
-            List<Plan.Step> steps = Scripts.draw(situation, generator.context(cluster(5), SLOW), 0);
+            List<Plan.Step> steps =
+                    Scripts.draw(situation, generator.context(cluster(5), SLOW), Scripts.Removals.WITHOUT_KILLS);
             assertEquals(
                     Trigger.Event.WRITE,
                     Objects.requireNonNull(steps.get(0).trigger()).event(),
@@ -97,6 +104,33 @@ final class ReplicationTest {
                 first.faults().stream()
                         .noneMatch(fault -> FaultKind.of(fault).impact().restartsNodes()),
                 first.plan().lines()::toString);
+    }
+
+    @Test
+    void aLeaderIsRemovedInOtherWaysOnceCuttingItOffHasOnlyFailed() {
+        long usual = cutsOfTheLeader(Conclusion.EXPECTED);
+        long afterFailure = cutsOfTheLeader(Conclusion.VIOLATED);
+        assertTrue(2 * afterFailure < usual, afterFailure + " of " + usual);
+    }
+
+    private static long cutsOfTheLeader(Conclusion first) {
+        Generator own = CrashPointsTest.generator(Promises.DEFAULT);
+        Replication strategy = new Replication();
+        Generator.Episode ended = own.draw(1, cluster(3), SLOW, strategy::draw);
+        strategy.learn(new Strategy.Outcome(
+                ended.draft(),
+                ended.scenario(),
+                new RunEvents(List.of(), List.of(), Set.of()),
+                new CrashRecord(List.of(), List.of(), List.of(), List.of()),
+                Duration.ZERO,
+                first == Conclusion.EXPECTED,
+                first,
+                List.of("leader-cut-off")));
+        return IntStream.range(2, 20)
+                .mapToObj(number -> own.draw(number, cluster(3), SLOW, strategy::draw))
+                .flatMap(episode -> episode.scenario().faults().stream())
+                .filter(fault -> fault.line().equals("isolate it"))
+                .count();
     }
 
     @Test

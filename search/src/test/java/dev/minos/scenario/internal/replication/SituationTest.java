@@ -122,6 +122,34 @@ final class SituationTest {
     }
 
     @Test
+    void aDeposedLeaderIsRepairedAndLeadsAgain() {
+        cutOff(10, 20, "n1");
+        elect("n2", 15);
+        cutOff(21, 30, "n2");
+        elect("n3", 25);
+        assertReached("leader-cut-off");
+        elect("n1", 35);
+        assertReached("leader-cut-off", "caught-up-node-leads", "deposed-leader-leads");
+    }
+
+    @Test
+    void aDeposedLeaderRestartsBeforeItsLogIsRepaired() {
+        cutOff(10, 20, "n1");
+        elect("n2", 15);
+        fault("kill n1", 19, 30, List.of(), "n1");
+        assertReached("leader-cut-off", "deposed-leader-restarted", "follower-restarted");
+    }
+
+    @Test
+    void aNodeRestartsAfterItHasCaughtUp() {
+        cutOff(10, 20, "n2");
+        fault("kill n3", 25, 30, List.of(), "n3");
+        assertReached("follower-restarted");
+        fault("kill n2", 35, 40, List.of(), "n2");
+        assertReached("caught-up-node-restarted", "follower-restarted");
+    }
+
+    @Test
     void fourOfFiveNodesDoNotNeedTheOneThatHasReturned() {
         nodes = List.of("n1", "n2", "n3", "n4", "n5");
         cutOff(10, 20, "n2");
