@@ -82,7 +82,7 @@ final class Calibration {
 
     /** Returns whether the failover time of the profile holds for this cluster. */
     boolean holdsFor(ClusterUse use, DrawContext shipped) {
-        return use.timeout == profile.timeout() && (use.timeout > 0 || !probe.isPending(shipped));
+        return use.timeout == profile.timeout() && (use.timeout > 0 || provisional > 0 || !probe.isPending(shipped));
     }
 
     /** A store whose failover time is unknown has stalled only after most of the longest one. */

@@ -200,6 +200,7 @@ final class EpisodesTest {
             assertEquals("replication", next.strategy());
             assertEquals(5, next.fitted().nodes());
             Duration allowed = next.fitted().timing().recoverWithin();
+            assertEquals(Duration.ofSeconds(15), allowed);
             assertFalse(next.hasStalled(allowed));
             assertTrue(next.hasStalled(allowed.plusSeconds(2)));
         }

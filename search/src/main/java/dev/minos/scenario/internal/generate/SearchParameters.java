@@ -34,6 +34,9 @@ public interface SearchParameters {
         /** Its share during the opening grows with the time of a start, up to this. */
         double MOST_REPLICATION = 8;
 
+        /** The first chains get this part of that share beside their own. */
+        double CHAINS_OF_OPENING = 0.25;
+
         double CHAINS = 1.3;
         double CHAINS_WITHOUT_LEADER = 0.25;
 
@@ -259,7 +262,7 @@ public interface SearchParameters {
         long START_CPU_AT_LEAST_RATE = 1_500;
 
         /** Each such time in the start of a cluster adds 1 to the opening share of replication. */
-        long START_PER_REPLICATION_SHARE = 800;
+        long START_PER_REPLICATION_SHARE = 400;
 
         /** The restarts of all jobs at once may keep the processors busy for this long, or for a failover. */
         long SIMULTANEOUS_RESTARTS = 3_000;

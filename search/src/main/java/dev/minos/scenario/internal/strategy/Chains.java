@@ -42,7 +42,7 @@ public final class Chains implements Strategy {
         }
         double usual = context.repertoire().reportsLeader() ? Share.CHAINS : Share.CHAINS_WITHOUT_LEADER;
         return isOpening(context) && suitsShortChains(context.cluster())
-                ? usual + context.profile().openingShare()
+                ? usual + Share.CHAINS_OF_OPENING * context.profile().openingShare()
                 : usual;
     }
 
