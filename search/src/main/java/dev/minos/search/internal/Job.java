@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Job extends ForwardingSystems {
     /** Faults end with their job or the search, but an episode has at least so long for them. */
     private static final Duration LEAST_BUDGET = Duration.ofSeconds(3);
+
+    /** The load of one start is no overload to a store that may take so many times as long to recover. */
+    private static final int STARTS_IN_A_LONG_WAIT = 10;
 
     /** Its place among the jobs that may run, from 0. */
     final int index;
@@ -42,7 +44,7 @@ final class Job extends ForwardingSystems {
     int failuresInARow;
 
     volatile boolean isUp;
-    volatile boolean isProbing;
+    volatile @Nullable PlannedEpisode episode;
     volatile @Nullable SystemUnderTest cluster;
 
     /** Another job has its place, so it ends with its episode. */
@@ -92,24 +94,35 @@ final class Job extends ForwardingSystems {
      *
      * @param isLate whether the job or the search is to end
      */
-    boolean mustHeal(PlannedEpisode episode, Duration time, boolean isLate) {
-        Duration budget = isLate && !episode.isRepeat() ? LEAST_BUDGET : episode.budget();
+    boolean mustHeal(PlannedEpisode planned, Duration time, boolean isLate) {
+        Duration budget = isLate && !planned.isRepeat() ? LEAST_BUDGET : planned.budget();
         SystemUnderTest running = cluster;
         boolean hasStalled = warm.running()
-                .filter(state -> episode.hasStalled(state.writeGaps().current()))
+                .filter(state -> planned.hasStalled(state.writeGaps().current()))
                 .isPresent();
         return (hasStalled || time.compareTo(budget) > 0)
                 && (running == null || !Measurements.hasMetError(running.cluster()));
     }
 
-    /** Looks at the running episode once a second, and returns how long its final checks have taken so far. */
+    /**
+     * Looks at the running episode once a second. Returns how long its final checks have taken so far, or zero if the start
+     * of another cluster could cost it its verdict.
+     */
     Duration watch(Episodes episodes) {
-        Optional<RunState> checking = warm.running().filter(RunState::clientsShallStop);
-        checking.filter(any -> isProbing)
-                .ifPresent(state -> episodes.probed(
-                        state.writeGaps().longest(),
-                        Duration.ofMillis(state.phaseMillis().getOrDefault("running", 0L))));
-        checkSeconds = checking.isPresent() ? checkSeconds + 1 : 0;
-        return Duration.ofSeconds(checkSeconds);
+        PlannedEpisode running = episode;
+        RunState checking = warm.running().filter(RunState::clientsShallStop).orElse(null);
+        if (running == null || checking == null) {
+            checkSeconds = 0;
+            return Duration.ZERO;
+        }
+        checkSeconds++;
+        if (running.isProbe()) {
+            Duration length = Duration.ofMillis(checking.phaseMillis().getOrDefault("running", 0L));
+            episodes.probed(checking.writeGaps().longest(), length);
+        }
+        long patience = running.fitted().timing().recoverWithin().toMillis();
+        boolean bearsAStart = checking.hasFailed()
+                || patience > STARTS_IN_A_LONG_WAIT * episodes.profile().start();
+        return Duration.ofSeconds(bearsAStart ? checkSeconds : 0);
     }
 }

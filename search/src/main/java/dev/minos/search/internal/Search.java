@@ -299,7 +299,7 @@ public final class Search {
         Trees.remove(run);
         List<RunResult> results;
         try {
-            job.isProbing = next.isProbe();
+            job.episode = next;
             job.warm.limit(
                     time -> job.mustHeal(next, time, engine.left().isNegative() || job.index >= limit.allowed()));
             job.warm.prepareFor(next.expected());

@@ -68,9 +68,6 @@ public interface SearchParameters {
         /** While no lag has been long enough for a snapshot, which no other strategy then makes the store send. */
         double LAG_GROWING = 0.8;
 
-        /** The share of the first lag grows with the cost of a restart, up to this. */
-        double MOST_FIRST_LAG = 1.5;
-
         double OPERATIONS_UNTRIED = 0.2;
         double OPERATIONS_BESIDE_CHAINS = 0.07;
         double OPERATIONS = 0.15;
@@ -261,8 +258,8 @@ public interface SearchParameters {
         /** A store whose start takes this much processor time is heavy, and gets the least request rate. */
         long START_CPU_AT_LEAST_RATE = 1_500;
 
-        /** Each such time in the start of a cluster adds 1 to the opening share of replication. */
-        long START_PER_REPLICATION_SHARE = 400;
+        /** Each such time in the start of a cluster, beyond a free one, adds 1 to the opening share of replication. */
+        long START_PER_REPLICATION_SHARE = 300;
 
         /** The restarts of all jobs at once may keep the processors busy for this long, or for a failover. */
         long SIMULTANEOUS_RESTARTS = 3_000;

@@ -174,7 +174,8 @@ public record StoreProfile(
 
     /** The strategies that break replication begin with this share, since the others mostly restart nodes. */
     public double openingShare() {
-        return Math.min(Share.MOST_REPLICATION, (double) start / Millis.START_PER_REPLICATION_SHARE);
+        long costly = Math.max(0, start - Millis.FREE_RESTART);
+        return Math.min(Share.MOST_REPLICATION, (double) costly / Millis.START_PER_REPLICATION_SHARE);
     }
 
     /** Returns whether a few of its clusters can keep the processors busy, as those of JVMs do. */

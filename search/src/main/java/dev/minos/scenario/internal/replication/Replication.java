@@ -133,9 +133,15 @@ public final class Replication implements Strategy {
             return 0;
         }
 
-        return scripts < OPENING_SCRIPTS && context.affordsFailovers()
+        double share = scripts < OPENING_SCRIPTS && context.affordsFailovers()
                 ? Math.max(Share.REPLICATION, context.profile().openingShare())
                 : Share.REPLICATION;
+        // With a smaller share here than on five nodes, it saves its time for the start of such a cluster.
+        boolean awaitsFive = scripts > 0
+                && context.size() < 5
+                && context.repertoire().sizes().contains(5)
+                && scriptsBySetup.keySet().stream().noneMatch(setup -> setup.nodes == 5);
+        return awaitsFive ? Decay.HALF * share : share;
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Set;
 
 /** Many changes of the leader in one episode, with faults around each election. This finds most mistakes in consensus. */
 public final class Chains implements Strategy {
-    /** So many episodes take each of the main short chains once or twice. */
-    private static final int OPENING_EPISODES = 4;
+    /** So many episodes take most of the main short chains. */
+    private static final int OPENING_EPISODES = 3;
 
     private int opened;
 
@@ -59,7 +59,9 @@ public final class Chains implements Strategy {
 
     @Override
     public ClusterRequirements requirements(DrawContext usual) {
-        return isOpening(usual) ? new ClusterRequirements(3, Set.of(), Snapshots.AS_SHIPPED) : ClusterRequirements.ANY;
+        // With disks that can fail, every chain restarts nodes, and a heavy store then has few elections.
+        Set<Need> needs = usual.profile().isHeavy() ? Set.of() : null;
+        return isOpening(usual) ? new ClusterRequirements(3, needs, Snapshots.AS_SHIPPED) : ClusterRequirements.ANY;
     }
 
     @Override

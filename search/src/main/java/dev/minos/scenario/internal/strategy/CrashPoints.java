@@ -113,7 +113,7 @@ public final class CrashPoints implements Strategy {
         double ofClusters = context.elects() ? Share.CRASH_POINTS_BESIDE_CHAINS : Share.CRASH_POINTS;
         double usual = context.repertoire().isReplicated() ? ofClusters : Share.CRASH_POINTS_OF_ONE_NODE;
         boolean isNew = !hasVisitedCluster && !context.isSingleNode();
-        double novelty = isNew ? 2 : hasMore(context) ? 1 : Decay.HALF;
+        double novelty = isNew ? 4 : hasMore(context) ? 1 : Decay.HALF;
         return canRun ? usual * novelty * context.profile().crashYield() : 0;
     }
 
