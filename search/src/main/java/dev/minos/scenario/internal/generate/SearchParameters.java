@@ -31,7 +31,9 @@ public interface SearchParameters {
         /** Of the strategy that aims at the situations of replication, after its opening. */
         double REPLICATION = 0.5;
 
-        /** Its share during the opening grows with the time of a start, up to this. */
+        /** Its share during the opening grows with the time of a start, between these. */
+        double LEAST_OPENING_REPLICATION = 0.8;
+
         double MOST_REPLICATION = 8;
 
         /** The first chains get this part of that share beside their own. */

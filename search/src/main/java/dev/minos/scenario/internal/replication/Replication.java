@@ -134,7 +134,7 @@ public final class Replication implements Strategy {
         }
 
         double share = scripts < OPENING_SCRIPTS && context.affordsFailovers()
-                ? Math.max(Share.REPLICATION, context.profile().openingShare())
+                ? Math.max(Share.LEAST_OPENING_REPLICATION, context.profile().openingShare())
                 : Share.REPLICATION;
         // With a smaller share here than on five nodes, it saves its time for the start of such a cluster.
         boolean awaitsFive = scripts > 0
