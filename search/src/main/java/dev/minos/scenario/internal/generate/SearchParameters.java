@@ -36,7 +36,7 @@ public interface SearchParameters {
 
         double MOST_REPLICATION = 8;
 
-        /** The first chains get this part of that share beside their own. */
+        /** The first episode of chains gets that share beside its own, and the next ones this part of it. */
         double CHAINS_OF_OPENING = 0.25;
 
         double CHAINS = 1.3;

@@ -41,8 +41,9 @@ public final class Chains implements Strategy {
             return 0;
         }
         double usual = context.repertoire().reportsLeader() ? Share.CHAINS : Share.CHAINS_WITHOUT_LEADER;
+        double part = opened == 0 ? 1 : Share.CHAINS_OF_OPENING;
         return isOpening(context) && suitsShortChains(context.cluster())
-                ? usual + Share.CHAINS_OF_OPENING * context.profile().openingShare()
+                ? usual + part * context.profile().openingShare()
                 : usual;
     }
 

@@ -138,7 +138,9 @@ final class StrategiesTest {
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
         assertEquals(List.of(300, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
         Lag heavy = new Lag();
-        assertEquals(List.of(1200, 7500), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        // Only the first has the share of the opening.
+        assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(7500), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
     }
