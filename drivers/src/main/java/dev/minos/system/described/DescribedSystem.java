@@ -29,6 +29,7 @@ import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import dev.minos.system.internal.spi.LoggedErrors;
+import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -187,20 +188,13 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         await(() -> isUp(first), deadlineNanos);
         for (String node : nodes().subList(1, nodes().size())) {
             process(node).start();
-            connector.join(node);
+            quotingErrors(() -> connector.join(node));
         }
     }
 
     @Override
     protected void whileNotReady() throws IOException {
-        try {
-            statuses.whileNotReady(started());
-        } catch (DescriptionMismatchException e) {
-            throw new DescriptionMismatchException(e.getMessage()
-                    + nodes().stream()
-                            .map(node -> LoggedErrors.of(node, home(node)))
-                            .collect(Collectors.joining()));
-        }
+        quotingErrors(() -> statuses.whileNotReady(started()));
         if (untoldPort != null && System.nanoTime() - createdNanos > PORT_PATIENCE.toNanos()) {
             throw new DescriptionMismatchException(launch.location()
                     + ": The nodes are never told their port, which Minos picks. Pass {" + untoldPort.name()
@@ -229,7 +223,26 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         if (builds != null && upgradesOnRestart) {
             nodes().forEach(builds::upgrade);
         }
-        connector.setUp();
+        quotingErrors(connector::setUp);
+    }
+
+    private interface StartStep {
+        void run() throws IOException;
+    }
+
+    /** Adds the errors that the nodes have logged to the step's failure. */
+    private void quotingErrors(StartStep step) throws IOException {
+        try {
+            step.run();
+        } catch (IOException e) {
+            String message = e.getMessage()
+                    + nodes().stream()
+                            .map(node -> LoggedErrors.of(node, home(node)))
+                            .collect(Collectors.joining());
+            throw e instanceof SystemFileException
+                    ? new DescriptionMismatchException(message)
+                    : new IOException(message, e);
+        }
     }
 
     @Override

@@ -356,6 +356,34 @@ final class LaunchIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"exit 4,exited with 4", "exec sleep 600,has not ended yet"})
+    void aCommandAfterTheStartThatDoesNotSucceedIsTheOnlyCauseNamed(String command, String ending) throws Exception {
+        try (DescribedSystem system = system(1, """
+                command: [sleep, '600']
+                after-start: [sh, -c, '%s']
+                start-within: 3s
+                """.formatted(command))) {
+            String message = String.valueOf(assertThrows(IOException.class, () -> system.start(PATIENCE))
+                    .getMessage());
+            assertTrue(message.contains("'after-start' (mine.yaml:8) " + ending), message);
+            assertFalse(message.contains("status request"), message);
+        }
+    }
+
+    @Test
+    void aSetUpThatFailsQuotesTheLoggedErrors() throws Exception {
+        try (DescribedSystem system = system(1, """
+                command: [sh, -c, 'echo "ERROR not the leader"; touch up; until test -f asked; do sleep 0.1; done; sleep 2']
+                ready: [sh, -c, 'test -f {home}/up && touch {home}/asked']
+                setup: {put: /bucket}
+                """)) {
+            String message = String.valueOf(assertThrows(IOException.class, () -> system.start(PATIENCE))
+                    .getMessage());
+            assertTrue(message.contains("ERROR not the leader"), message);
+        }
+    }
+
     @Test
     void aStartEndsAtTheFilesLimitAndQuotesTheLoggedErrors() throws Exception {
         try (DescribedSystem system = system(1, """

@@ -84,7 +84,7 @@ public final class Statuses implements AutoCloseable {
             return;
         }
         Object start = new Object();
-        lastRuns.remove(command.key() + " " + node);
+        lastRuns.put(command.key() + " " + node, "has not ended yet");
         unfinishedStarts.put(node, start);
         Threads.start("minos-after-start-" + node, () -> {
             while (start.equals(unfinishedStarts.get(node))) {
@@ -104,7 +104,7 @@ public final class Statuses implements AutoCloseable {
 
     private NodeStatus reported(String node) throws IOException {
         if (unfinishedStarts.containsKey(node) && nodes.isRunning(node)) {
-            throw new IOException("'after-start' " + lastRuns.getOrDefault("after-start " + node, "has not ended yet"));
+            throw new IOException("'after-start' " + lastRuns.get("after-start " + node));
         }
         Checks.Check ready = checks.ready();
         Checks.Check leads = checks.leads();
@@ -145,7 +145,10 @@ public final class Statuses implements AutoCloseable {
 
     /** See {@link Connector#explain}. */
     public String explain(List<String> started) {
-        StringBuilder lines = new StringBuilder(asksDriver ? connector.explain(started) : "");
+        List<String> asked = started.stream()
+                .filter(node -> !unfinishedStarts.containsKey(node))
+                .toList();
+        StringBuilder lines = new StringBuilder(asksDriver && !asked.isEmpty() ? connector.explain(asked) : "");
         for (Checks.Check check : checks.all()) {
             for (String node : started) {
                 String last = lastRuns.get(check.key() + " " + node);
