@@ -121,6 +121,7 @@ final class ArchitectureTest {
             "yaml.internal.Suggestion",
             // Fitting a scenario to a system.
             "scenario.internal.file.ScenarioBuilder",
+            "scenario.internal.claim.Claims",
             // The entry of a known finding contains its scenario.
             "scenario.internal.file.ScenarioReader",
             // Searching and shrinking run their episodes on a warm cluster.

@@ -4,6 +4,7 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
@@ -368,10 +369,13 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                 throw new UnfitException(scenario.name()
                         + " would have no expectation: none of its reads is in a mode that claims linearizability");
             }
-            leftOut.add("a mode that must be linearizable (violations"
-                    + (mapping.modes().stream().anyMatch(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE)
-                            ? " fail the run only if they break read-after-write)"
-                            : " are reported and do not fail the run)"));
+            boolean isClaimDecided = Claims.decidesReadAfterWrite(workload)
+                    && mapping.modes().stream()
+                            .anyMatch(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE
+                                    && expectations.containsKey(mode.name()));
+            if (!isClaimDecided) {
+                leftOut.add("a mode that must be linearizable (violations are reported and do not fail the run)");
+            }
         }
         return expectations;
     }

@@ -90,6 +90,25 @@ final class FittingModesTest {
         }
     }
 
+    @Test
+    void aModeThatClaimsReadAfterWriteIsHeldToThatInOnesOwnScenarioToo() {
+        Fitting store = with(new ReadMode("quorum", Guarantee.READ_AFTER_WRITE, Role.STRONGEST));
+        Scenario set = ScenarioFile.parse("own.yaml", """
+                name: own
+                description: A user's.
+                workload: {kind: set, keys: 1, clients: [{count: 1, mix: {add: 1, strongest-read: 1}}]}
+                time: 1s
+                expect: {strongest: kept}
+                """);
+        for (Scenario scenario : List.of(set, own("strongest-read: 1", "strongest: linearizable"))) {
+            Fitting.Fitted fitted = store.of(scenario);
+            assertEquals(Map.of("quorum", ANY), fitted.scenario().expectations());
+            assertTrue(
+                    fitted.leftOut().stream().noneMatch(text -> text.contains("must be linearizable")),
+                    fitted.leftOut()::toString);
+        }
+    }
+
     private static Scenario copy(String name) throws IOException {
         return ScenarioFile.read(Path.of("builtin", name + ".yaml"));
     }

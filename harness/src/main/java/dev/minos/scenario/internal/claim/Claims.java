@@ -205,12 +205,15 @@ public final class Claims {
         return stored.get() instanceof OrderedState state ? monotonicReads(state) : undecidable();
     }
 
+    public static boolean decidesReadAfterWrite(Workload workload) {
+        return workload.kind().isOfRegisters() || workload.kind().word().equals("set");
+    }
+
     private CheckResult readAfterWrite(CheckResult own, CheckOptions options) {
-        if (workload.kind().isOfRegisters()) {
-            return ReadAfterWrite.ofRegisters(history, mode, options.timeout());
-        }
-        if (workload.kind().word().equals("set")) {
-            return ReadAfterWrite.ofSets(history, mode, options.timeout());
+        if (decidesReadAfterWrite(workload)) {
+            return workload.kind().isOfRegisters()
+                    ? ReadAfterWrite.ofRegisters(history, mode, options.timeout())
+                    : ReadAfterWrite.ofSets(history, mode, options.timeout());
         }
         return own.validity() == Validity.VALID && workload.kind().good(mode) == ModeResult.Word.LINEARIZABLE
                 ? own

@@ -119,12 +119,15 @@ final class ReadAfterWrite {
             String name = register.ends.containsKey(seen) ? "future-read" : "unwritten-value";
             return Anomaly.of(name, fact + " before any write of it that may have taken effect had begun.", culprit);
         }
+        Operation older = register.byCompletion.get(end);
+        Evidence later = Evidence.of("the acknowledged write", newer);
         return Anomaly.of(
                 seen == null ? "missed-write" : "stale-read",
                 fact + ", although the " + (seen == null ? "" : "later ") + ValueText.ofWrite(newer)
                         + " had been acknowledged before it began.",
-                Evidence.of("the acknowledged write", newer),
-                culprit);
+                older == null
+                        ? new Evidence[] {later, culprit}
+                        : new Evidence[] {Evidence.of("the write that it saw", older), later, culprit});
     }
 
     /** The writes of one register, added in the order of their invocations. Moments are positions in the history. */
@@ -135,6 +138,8 @@ final class ReadAfterWrite {
         /** By completion, without those that began earlier and ended later than another. */
         private final NavigableMap<Integer, Operation> acknowledged = new TreeMap<>();
 
+        private final Map<Integer, Operation> byCompletion = new HashMap<>();
+
         Register() {
             ends.put(null, new TreeMap<>(Map.of(BEFORE_ALL, BEFORE_ALL)));
         }
@@ -144,6 +149,7 @@ final class ReadAfterWrite {
             int earlier = own.isEmpty() ? BEFORE_ALL : own.lastEntry().getValue();
             own.put(write.invoked(), Math.max(earlier, write.completed()));
             if (write.outcome() == Outcome.OK) {
+                byCompletion.put(write.completed(), write);
                 acknowledged.tailMap(write.completed()).clear();
                 acknowledged.put(write.completed(), write);
             }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.statistics.Statistics;
@@ -49,6 +50,23 @@ final class ReadAfterWriteProperties {
                     boolean isThere = read.result() instanceof List<?> elements && elements.contains(element);
                     return explains(writes, null, read, isThere ? element : null);
                 }));
+    }
+
+    @Example
+    void aStaleReadIsShownWithTheWriteOfItsValueAndTheLaterOne() {
+        HistoryBuilder builder = History.builder();
+        for (String value : VALUES) {
+            builder.invoke(0, "write", "k", value);
+            builder.ok(0);
+        }
+        builder.in("m").invoke(1, "read", "k");
+        builder.ok(1, "a");
+        assertEquals(
+                List.of(0, 2, 4),
+                ReadAfterWrite.ofRegisters(builder.build(), "m", TIME)
+                        .anomalies()
+                        .get(0)
+                        .operations());
     }
 
     private static void compare(History history, Validity found, Function<Operation, Boolean> isExplained) {

@@ -7,6 +7,7 @@ import dev.minos.scenario.Saturation;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,11 @@ final class ConditionsText {
     static List<String> of(RunResult result) {
         List<String> lines = new ArrayList<>(
                 Figures.lines(Figures.of(result.modes(), result.conditions().figures())));
+        // The table of modes speaks only of linearizability.
+        RunVerdict.of(result).checks().stream()
+                .filter(check ->
+                        check.status() == Check.Status.PASSED && check.name().equals(Guarantee.READ_AFTER_WRITE.text()))
+                .forEach(check -> lines.add(AnomalyText.plain("read-after-write held for " + check.mode() + " reads")));
         Saturation saturation = result.conditions().saturation();
         if (saturation != null && saturation.saturated()) {
             lines.add("the machine was saturated (" + saturation.text()

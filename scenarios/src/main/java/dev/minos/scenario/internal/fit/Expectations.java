@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.fit;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
@@ -54,7 +55,7 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
             return claimed(mode);
         }
         // Nothing says how the guarantee of a user's own workload relates to the claim.
-        if (!mapping.isBuiltIn() && strict(mode) != Expectation.LINEARIZABLE) {
+        if (!mapping.isBuiltIn() && strict(mode) != Expectation.LINEARIZABLE && !isReadAfterWriteDecided(mode)) {
             return written;
         }
         if (isRequired(mode) || !written.isStrict()) {
@@ -85,6 +86,11 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
 
     private Expectation claimed(ReadMode mode) {
         return isRequired(mode) ? strict(mode) : Expectation.ANY;
+    }
+
+    private boolean isReadAfterWriteDecided(ReadMode mode) {
+        return mode.guarantee() == Guarantee.READ_AFTER_WRITE
+                && Claims.decidesReadAfterWrite(mapping.scenario().workload());
     }
 
     private boolean isRequired(ReadMode mode) {
