@@ -42,7 +42,9 @@ public record Clause(Kind kind, String sentence, String node, int exitCode, Stri
         /** A node writes files that disk faults cannot reach. */
         OUTSIDE_FILES,
         /** The workload needs more operations than the run gave it time for. */
-        TOO_SHORT;
+        TOO_SHORT,
+        /** A node logs that an Erlang process has died, which does not fail a run. */
+        PROCESS_DIED;
 
         @JsonValue
         public String text() {

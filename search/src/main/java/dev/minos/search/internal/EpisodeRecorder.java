@@ -106,7 +106,9 @@ final class EpisodeRecorder {
             return List.of();
         }
         List<Found> found = findings.add(judged, triage, engine.elapsed(), replays.forKnown(engine.left()));
-        record(judged.entry(episodes.profile(), finished, gap, found, List.of(), time));
+        // A failure may end an episode before its last fault.
+        List<String> retried = episodes.regressions.retriedBy(next, Integer.MAX_VALUE);
+        record(judged.entry(episodes.profile(), finished, gap, found, retried, time));
         episodes.failed(use, next, !found.get(0).isNew());
         for (Found one : found) {
             if (one.isNew()) {

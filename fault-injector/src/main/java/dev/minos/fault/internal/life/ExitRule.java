@@ -41,8 +41,9 @@ public final class ExitRule {
     /** The exit codes of SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV and SIGSYS. */
     private static final Set<Integer> FATAL = Set.of(132, 133, 134, 135, 136, SIGSEGV, 159);
 
-    private static final Pattern SEGMENTATION_FAULT =
-            Pattern.compile("(?i)\\bSIGSEGV\\b|segmentation (fault|violation)|: SEGV |\\bsignal:? 11\\b");
+    private static final Pattern NEVER_EXCUSED =
+            Pattern.compile("(?i)\\bSIGSEGV\\b|segmentation (fault|violation)|: SEGV |\\bsignal:? 11\\b"
+                    + "|(Address|Memory|Thread)Sanitizer: |WARNING: DATA RACE|\\.\\w+:\\d+:\\d+: runtime error: ");
 
     /** The faults that are active, or after whose healing the node has yet to serve normally, by their numbers. */
     private final Map<Integer, Excuse> faults = new LinkedHashMap<>();
@@ -136,7 +137,7 @@ public final class ExitRule {
      */
     public static Judgement ofLine(
             List<ProcessEvent> events, String line, long endByte, Predicate<ProcessEvent> allows) {
-        if (SEGMENTATION_FAULT.matcher(line).find()) {
+        if (NEVER_EXCUSED.matcher(line).find()) {
             return Judgement.CRASH;
         }
         ExitRule rule = new ExitRule();

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.failure;
 
+import dev.minos.system.internal.crash.CrashReport;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ public enum CrashKey {
         return Arrays.stream(values())
                 .filter(kind -> key.startsWith(kind.prefix))
                 .findFirst();
+    }
+
+    /** Returns a key, also one of release 0.6.0, without the generated names and offsets of its frames. */
+    public static String inAnyBuild(String key) {
+        return key.startsWith(SPECIFIC.prefix) ? CrashReport.inAnyBuild(key) : key;
     }
 
     /** The key without its prefix. */

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 final class CrashLines {
     private static final int MOST_KEPT = 100_000;
 
-    /** An excused line may begin the crash, and has lines before it too. */
-    private static final int BEFORE = 4 * ProcessCrashes.LINES_BEFORE;
+    /** A crash line may only name a signal, and follow the message and its frames. */
+    private static final int BEFORE = CrashReader.MOST_LINES;
 
     private final List<LogLine> kept = new ArrayList<>();
     private final Set<LogLine> unexcused = new HashSet<>();

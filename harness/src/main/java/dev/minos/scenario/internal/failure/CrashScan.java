@@ -45,6 +45,7 @@ public final class CrashScan {
     private final Map<String, CrashLines> followed = new HashMap<>();
     private final Map<String, Long> skipped = new HashMap<>();
     private final Set<Exit> harmlessExits = new HashSet<>();
+    private final ErlangReports deaths = new ErlangReports();
 
     /** The start of each excused line by its number, by node and excuse. */
     private final Map<List<String>, SortedMap<Integer, String>> excused = new LinkedHashMap<>();
@@ -79,6 +80,11 @@ public final class CrashScan {
                 + lines.firstKey() + (lines.size() == 1 ? "" : " and " + (lines.size() - 1) + " more") + ": "
                 + lines.get(lines.firstKey()) + ")"));
         return clauses;
+    }
+
+    /** A clause for each different reason for which an Erlang process has died. */
+    public List<String> processDeaths() {
+        return deaths.clauses();
     }
 
     /** The clause of an exit that the record of the process excuses; empty if its log shows a crash all the same. */
@@ -151,8 +157,11 @@ public final class CrashScan {
             List<ProcessEvent> soFar = events.apply(node);
             lines.scan(
                     log(node),
-                    line -> rules.isCrash(line.text(), Set.of(), Set.of())
-                            && isUnexcused(node, line, line.endByte() <= size ? soFar : events.apply(node)));
+                    line -> {
+                        deaths.read(node, line);
+                        return rules.isCrash(line.text(), Set.of(), Set.of())
+                                && isUnexcused(node, line, line.endByte() <= size ? soFar : events.apply(node));
+                    });
             List<ProcessEvent> all = events.apply(node);
             List<List<LogLine>> processes = List.copyOf(byProcess(lines.kept(), all));
             processes.forEach(process -> addOccurrences(ProcessCrashes.of(process, rules), lines, all, byKey));
@@ -249,12 +258,12 @@ public final class CrashScan {
 
     /** Judges last words as a crash line that ends where they do. The system file may allow them too. */
     private boolean isCrashAfterAll(ProcessCrashes process, CrashReport report, List<ProcessEvent> all) {
-        if (report.message().isEmpty()) {
+        if (report.headline().isEmpty() && report.frames().isEmpty()) {
             return false;
         }
         LogRules ofAnyLine = rules.with(List.of(Pattern.compile("")), List.of());
         LogLine words = new LogLine(
-                report.message(), 0, process.lines().get(report.to() - 1).endByte(), false);
+                report.headline(), 0, process.lines().get(report.to() - 1).endByte(), false);
         return ofAnyLine.isCrash(words.text(), Set.of(), Set.of()) && !excuses(judge(ofAnyLine, words, all), report);
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Lines of one process, with the reader of their crashes. */
 record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
-    static final int LINES_BEFORE = 5;
+    private static final int LINES_BEFORE = 5;
 
     /** Of a longer trace, the start and the end are shown, because runtimes differ in where the cause is. */
     private static final int SHOWN_AT_EACH_END = 20;
@@ -78,7 +78,12 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
 
     private List<String> trace(CrashReport report) {
         List<String> trace = new ArrayList<>();
-        for (LogLine line : lines.subList(Math.max(0, report.from() - LINES_BEFORE), report.to())) {
+        int from = Math.max(0, report.from() - LINES_BEFORE);
+        if (!report.before().isEmpty()) {
+            List<String> earlier = lines.subList(0, report.to()).stream().map(LogLine::plain).toList();
+            from = Math.min(from, earlier.lastIndexOf(report.before().get(0)));
+        }
+        for (LogLine line : lines.subList(from, report.to())) {
             if (!line.text().isBlank()) {
                 trace.add(LogTemplates.printable(line.plain().replace("\t", "    "), WIDTH));
             }

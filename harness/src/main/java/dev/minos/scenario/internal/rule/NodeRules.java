@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.rule;
 
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FinalResults;
@@ -51,6 +52,18 @@ final class NodeRules {
                 .limit(MOST_EXCUSES)
                 .map(one -> one + times(Collections.frequency(all, one)))
                 .collect(Collectors.joining("; ", "Excused: ", rest)));
+    }
+
+    static Notes erlangReports(FinishedRun run) {
+        List<String> all = run.cluster().crashes().processDeaths();
+        if (all.isEmpty()) {
+            return Notes.NONE;
+        }
+        String rest = all.size() > MOST_EXCUSES ? "; and " + (all.size() - MOST_EXCUSES) + " more)" : ")";
+        String died = all.stream()
+                .limit(MOST_EXCUSES)
+                .collect(Collectors.joining("; ", "an Erlang process died, which may be a bug (", rest));
+        return Notes.of(Effect.FACT.of(Clause.Kind.PROCESS_DIED.saying(died))).and(Notes.remark("Not judged: " + died + "."));
     }
 
     private static String times(int count) {

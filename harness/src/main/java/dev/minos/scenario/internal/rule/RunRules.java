@@ -19,6 +19,7 @@ public final class RunRules {
             Rule.of("purpose", FaultRules::purpose),
             Rule.of("recovery", ServiceRules::recovery),
             Rule.of("excuses", NodeRules::excuses),
+            Rule.of("erlang-reports", NodeRules::erlangReports),
             Rule.of("forced-stops", FaultRules::forcedStops),
             Rule.of("final-checks", ServiceRules::finalChecks),
             Rule.of("write-modes", WorkloadRules::writeModes),

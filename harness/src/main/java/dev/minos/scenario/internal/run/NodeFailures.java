@@ -147,6 +147,10 @@ final class NodeFailures {
         return clauses;
     }
 
+    List<String> processDeaths() {
+        return logs.processDeaths();
+    }
+
     private Map<CrashScan.Place, Note> logged() throws IOException {
         return logs.crashes(system.nodes());
     }

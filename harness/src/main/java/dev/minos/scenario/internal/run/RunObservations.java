@@ -73,6 +73,7 @@ record RunObservations(
                 doubtful,
                 exits.stream().map(NodeProcess.Exit::node).toList(),
                 failures.excused(processes.excused()),
+                failures.processDeaths(),
                 !system.isExternal());
     }
 }

@@ -31,14 +31,15 @@ public record ClusterFacts(
      * @param doubtful crashes that were first seen after a signal, which may have caused them
      * @param exited the nodes that have ended by themselves
      * @param excused a clause for each exit, and for the lines of each node, that were not taken for crashes
+     * @param processDeaths a clause for each reason for which an Erlang process has died
      * @param areWatched false for an external cluster
      */
     public record Crashes(
-            List<Note> found, List<Note> doubtful, List<String> exited, List<String> excused, boolean areWatched) {}
+            List<Note> found, List<Note> doubtful, List<String> exited, List<String> excused, List<String> processDeaths, boolean areWatched) {}
 
     /** Of a cluster that never served. */
     static ClusterFacts none() {
-        Crashes crashes = new Crashes(List.of(), List.of(), List.of(), List.of(), true);
+        Crashes crashes = new Crashes(List.of(), List.of(), List.of(), List.of(), List.of(), true);
         return new ClusterFacts(
                 List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false, List.of());
     }

@@ -1,5 +1,8 @@
 package dev.minos.system.internal.crash;
 
+import java.util.stream.Stream;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +14,8 @@ import java.util.stream.Collectors;
  * Makes crash reports from the log and the exit of one process. Immutable.
  *
  * <p>A user who accepts a report accepts every later one that looks alike. So where the log leaves a doubt, the reader makes
- * two reports instead of one, and puts more into a report instead of less.
+ * two reports instead of one, and puts more into a report instead of less. Only a report that the table has understood is
+ * reduced to its message and top frames; any other keeps its {@link Passage}.
  */
 public final class CrashReader {
     /** A report has at most so many lines. A JVM prints up to 1,024 frames. */
@@ -20,36 +24,66 @@ public final class CrashReader {
     /** A process may log so many ordinary lines between a crash and its exit. */
     private static final int SHUTDOWN_LINES = 50;
 
-    private static final Pattern EXCEPTION =
-            Pattern.compile("^\\S*(Error|Exception)\\b|" + Pattern.quote(StackTrace.TRACEBACK));
-
     /** Only an exception that reached the top has such a frame. */
     private static final Pattern MAIN_PROGRAM = Pattern.compile("<(module|main)>'?$");
 
     private final List<String> log;
     private final Predicate<String> isCrashLine;
+    private final Set<TraceFormat> table;
+    private final Passage passage;
     private final List<CrashReport> logged = new ArrayList<>();
 
     /** @param log lines without colours */
     public CrashReader(List<String> log, Predicate<String> isCrashLine) {
+        this(log, isCrashLine, EnumSet.allOf(TraceFormat.class));
+    }
+
+    /** @param table the runtimes whose frames it knows */
+    CrashReader(List<String> log, Predicate<String> isCrashLine, Set<TraceFormat> table) {
+        this.table = table;
         this.log = List.copyOf(log);
         this.isCrashLine = isCrashLine;
+        this.passage = new Passage(this.log);
         int next = 0;
         while (next < log.size()) {
-            next = isCrashLine.test(log.get(next)) ? add(traceAt(next).report()) : next + 1;
+            next = isCrashLine.test(log.get(next)) ? add(reportAt(next)) : next + 1;
         }
+    }
+
+    /** The report that begins at this line, with the lines before it if it does not give the whole reason itself. */
+    private CrashReport reportAt(int index) {
+        StackTrace trace = traceAt(index);
+        CrashReport report = trace.report();
+        Optional<Signal> signal = Signal.namedIn(log.get(index));
+        boolean givesReason = !report.frames().isEmpty() || Passage.givesReason(log.get(index));
+        if (signal.isEmpty() && report.isSpecific() && givesReason && !trace.isForeign()) {
+            return report;
+        }
+        List<String> before = lines(passage.leadingTo(index, endOfLogged()));
+        boolean isUnrelated = signal.filter(Signal::isAccident).isPresent()
+                && before.stream().noneMatch(Passage::isFatal);
+        return isUnrelated ? report : report.withBefore(before);
+    }
+
+    private int endOfLogged() {
+        return logged.isEmpty() ? 0 : logged.get(logged.size() - 1).to();
+    }
+
+    private List<String> lines(List<Integer> indexes) {
+        return indexes.stream().map(log::get).toList();
     }
 
     /** A shell or a parent process may repeat the signal of the previous crash. Returns the end of the report. */
     private int add(CrashReport report) {
-        Optional<CrashReport> repeated = Signal.namedIn(report.message())
-                .filter(signal -> report.isCodeOnly())
+        Optional<CrashReport> repeated = Signal.namedIn(report.headline())
+                .filter(signal -> report.frames().isEmpty() && report.after().isEmpty())
                 .flatMap(signal -> explaining(signal.exitCode(), report.from()))
                 .filter(last -> !last.isCodeOnly());
         repeated.ifPresentOrElse(
                 last -> logged.set(
                         logged.size() - 1,
-                        new CrashReport("", last.message(), last.frames(), last.from(), report.to())),
+                        new CrashReport(
+                                "", last.before(), last.headline(), last.after(), last.frames(), last.from(), report.to())),
                 () -> logged.add(report));
         return report.to();
     }
@@ -86,7 +120,10 @@ public final class CrashReader {
         }
         CrashReport last = logged.get(logged.size() - 1);
         List<Integer> words = LastWords.of(log.subList(0, end), last.to());
-        boolean isLast = (end - last.to() <= SHUTDOWN_LINES && words.isEmpty()) || endsDump(last, code, words);
+        boolean isLast = (end - last.to() <= SHUTDOWN_LINES
+                        && words.isEmpty()
+                        && passage.closing(last.to(), end).isEmpty())
+                || endsDump(last, code, words);
         boolean isFatal =
                 TraceFormat.endsProcess(log.get(last.from()), code == Signal.SIGABRT.exitCode() && last.to() == end);
         return isLast && isFatal && fits(code, last) ? Optional.of(last) : Optional.empty();
@@ -108,16 +145,16 @@ public final class CrashReader {
         return linesAfter(trace) > (isRetry ? 0 : LastWords.REACH);
     }
 
-    /** A program chooses to exit or to abort. Any other signal has nothing to do with words that do not name it. */
+    /** An accident has nothing to do with words that do not name its signal. */
     private static boolean fits(int code, CrashReport report) {
-        Optional<Signal> signal = Signal.ofExit(code).filter(one -> one != Signal.SIGABRT);
-        return signal.isEmpty() || signal.equals(Signal.namedIn(report.message()));
+        Optional<Signal> signal = Signal.ofExit(code).filter(Signal::isAccident);
+        return signal.isEmpty() || signal.equals(Signal.namedIn(report.headline()));
     }
 
     private CrashReport unannounced(int code) {
         String exit = "code " + code
                 + Signal.ofExit(code).map(signal -> " (" + signal + ")").orElse("");
-        CrashReport silence = new CrashReport(exit, "", List.of(), log.size(), log.size());
+        CrashReport silence = new CrashReport(exit, List.of(), "", List.of(), List.of(), log.size(), log.size());
         Optional<CrashReport> last = lastTrace();
         List<Integer> words = LastWords.of(log, last.map(CrashReport::to).orElse(0));
         CrashReport trace = last.filter(one -> !wasHandled(one)).orElse(silence);
@@ -125,43 +162,59 @@ public final class CrashReader {
                 .map(i -> log.get(i).strip())
                 .filter(line -> trace.frames().isEmpty() || !(LastWords.hasTime(line) && LastWords.isAboutPeers(line)))
                 .collect(Collectors.joining(" | "));
+        boolean hasTrace = !trace.equals(silence);
+        List<String> further = lines(passage.closing(hasTrace ? trace.to() : endOfLogged(), log.size()).stream()
+                .filter(index -> !words.contains(index))
+                .toList());
         CrashReport report = new CrashReport(
                 exit,
-                trace.message() + (trace.message().isEmpty() || said.isEmpty() ? "" : " | ") + said,
+                hasTrace ? trace.before() : further,
+                trace.headline() + (trace.headline().isEmpty() || said.isEmpty() ? "" : " | ") + said,
+                hasTrace ? Stream.concat(trace.after().stream(), further.stream()).toList() : List.of(),
                 trace.frames(),
                 words.stream().reduce(trace.from(), Math::min),
                 log.size());
         TraceFormat format =
                 trace.frames().isEmpty() ? null : traceAt(trace.from()).format();
         boolean isDump = logged.isEmpty() && format != null && format.dumpsState();
-        return isDump || fits(code, report) ? report : silence;
+        // Some runtimes end a fatal error with a trap.
+        boolean isDeliberate = !logged.contains(trace) && Passage.isFatal(report.message());
+        return isDump || isDeliberate || fits(code, report) ? report : silence;
     }
 
     private Optional<CrashReport> lastTrace() {
-        Optional<CrashReport> last = logged.stream().reduce((earlier, later) -> later);
+        int start = -1;
+        int first = endOfLogged();
         for (int i = Math.max(0, log.size() - MOST_LINES); i < log.size(); i++) {
-            int first = last.map(CrashReport::to).orElse(0);
-            if (i >= first && TraceFormat.frameAt(log, i).isPresent()) {
-                last = Optional.of(traceAt(messageBefore(i, first)).report());
+            if (i >= first && TraceFormat.frameAt(table, log, i).isPresent()) {
+                start = messageBefore(i, first);
+                first = traceAt(start).report().to();
             }
         }
-        return last;
+        return start < 0 ? logged.stream().reduce((earlier, later) -> later) : Optional.of(reportAt(start));
     }
 
-    /** A message may have several lines. Ruby prints it in the line of the first frame. */
+    /** A message may have several lines, and frames without a name may follow it. Ruby prints it in the first frame. */
     private int messageBefore(int frame, int first) {
-        if (!StackTrace.isIndented(log.get(frame))) {
+        if (StackTrace.isIndented(log.get(frame))) {
+            for (int i = frame - 1; i >= Math.max(first, frame - StackTrace.LEAD); i--) {
+                if (StackTrace.EXCEPTION.matcher(log.get(i)).find()) {
+                    return i;
+                }
+            }
+        } else if (TraceFormat.RUBY.frame(log, frame).isPresent()) {
             return frame;
         }
-        for (int i = frame - 1; i >= Math.max(first, frame - StackTrace.LEAD); i--) {
-            if (EXCEPTION.matcher(log.get(i)).find()) {
+        for (int i = frame - 1; i >= first; i--) {
+            String line = log.get(i);
+            if (!line.isBlank() && !StackTrace.isIndented(line) && !StackTrace.HEADING.matcher(line).find()) {
                 return i;
             }
         }
-        return Math.max(first, frame - 1);
+        return frame;
     }
 
     private StackTrace traceAt(int index) {
-        return new StackTrace(log, index, isCrashLine);
+        return new StackTrace(log, index, isCrashLine, table);
     }
 }

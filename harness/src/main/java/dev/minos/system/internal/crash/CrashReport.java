@@ -1,18 +1,24 @@
 package dev.minos.system.internal.crash;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * One crash of a process.
+ * One crash of a process. Whatever the table of runtimes has not understood of it is in {@code before} and {@code after}.
  *
  * @param exit such as {@code code 1}; empty if a crash line announced it, since a kill may then preempt the exit
- * @param message as it was logged; empty if the process said nothing
+ * @param before the lines that led to the headline
+ * @param headline its message or its last words, as they were logged; empty if there are none
+ * @param after the further lines of the message
  * @param frames the store's top frames, the innermost first
- * @param from the index of its first line in the log
+ * @param from the index of the headline in the log
  * @param to the index after its last line
  */
-public record CrashReport(String exit, String message, List<String> frames, int from, int to) {
+public record CrashReport(
+        String exit, List<String> before, String headline, List<String> after, List<String> frames, int from, int to) {
     /** A runtime says these of any programming error. */
     private static final Pattern RUNTIME_ERROR = Pattern.compile(
             "runtime error|out of (range|bounds|memory)|nil map|(closed|nil) channel|concurrent map|are asleep|stack overflow"
@@ -25,37 +31,78 @@ public record CrashReport(String exit, String message, List<String> frames, int 
 
     private static final Pattern FATAL = Pattern.compile("\\bFATAL\\b| C \\| |level\"?[=:] ?\"?fatal");
 
+    private static final Pattern SANITIZER = Pattern.compile("Sanitizer: ");
+
+    /** The numbers that compilers give to lambdas, anonymous classes and copies of functions. */
+    private static final Pattern GENERATED = Pattern.compile("\\$_?\\d+|(?<=\\$Proxy|\\bfn__|\\{closure#|\\)#)\\d+"
+            + "|(?<=\\.func|\\.gowrap|\\.deferwrap)\\d+(\\.\\d+)*|\\.(constprop|isra|part|cold|llvm|lto_priv)\\.\\d+");
+
+    private static final Pattern OFFSET = Pattern.compile("\\+0x\\p{XDigit}+");
+
     public CrashReport {
+        before = List.copyOf(before);
+        after = List.copyOf(after);
         frames = List.copyOf(frames);
+    }
+
+    CrashReport withBefore(List<String> lines) {
+        return new CrashReport(exit, lines, headline, after, frames, from, to);
+    }
+
+    /** All that the process said, as it was logged; empty if it said nothing. */
+    public String message() {
+        return joined(String::strip);
+    }
+
+    private String joined(UnaryOperator<String> form) {
+        return Stream.of(before, List.of(headline), after)
+                .flatMap(lines -> lines.stream().map(form).distinct())
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining(" | "));
     }
 
     /** What two occurrences of this crash have in common. */
     public String identity() {
-        String words = Masking.of(message) + (frames.isEmpty() ? "" : " in " + String.join(" < ", frames));
-        if (frames.isEmpty()) {
-            words += Masking.places(message);
-        }
-        return exit.isEmpty() || words.isEmpty() ? exit + words : exit + ": " + words;
+        String words = joined(Masking::of)
+                + (frames.isEmpty() ? Masking.places(headline) : " in " + String.join(" < ", frames))
+                + Masking.places(String.join("\n", before))
+                + Masking.places(String.join("\n", after));
+        return inAnyBuild(exit.isEmpty() || words.isEmpty() ? exit + words : exit + ": " + words);
+    }
+
+    /** Removes from an identity what changes with an unrelated build. Release 0.6.0 left that in. */
+    public static String inAnyBuild(String identity) {
+        return OFFSET.matcher(GENERATED.matcher(identity).replaceAll("")).replaceAll("?");
     }
 
     /** Whether it has frames, or a crash line or fatal error with a message of the store's own. */
     public boolean isSpecific() {
+        if (isOnlySignal()) {
+            return before.stream().anyMatch(line -> Passage.isFatal(line) && Passage.givesReason(line));
+        }
         return !frames.isEmpty()
-                || ((exit.isEmpty() || FATAL.matcher(message).find())
-                        && !isCodeOnly()
-                        && !RUNTIME_ERROR.matcher(message).find()
-                        && !BANNER.matcher(Masking.of(message)).find());
+                || ((exit.isEmpty() || FATAL.matcher(headline).find())
+                        && !RUNTIME_ERROR.matcher(headline).find()
+                        && !BANNER.matcher(Masking.of(headline)).find());
     }
 
-    /** Whether nothing is known of it but an exit code or a signal. */
+    /** Whether nothing is known of it but an exit code, a signal or a sanitizer's kind of error. */
     public boolean isCodeOnly() {
-        return frames.isEmpty() && (message.isEmpty() || Signal.namedIn(message).isPresent());
+        return before.isEmpty() && isOnlySignal();
+    }
+
+    /** Without the name of its function, a crash cannot be told from others under the same callers. */
+    private boolean isOnlySignal() {
+        return (frames.isEmpty() || OFFSET.matcher(frames.get(0)).find())
+                && (headline.isEmpty()
+                        || Signal.namedIn(headline).isPresent()
+                        || SANITIZER.matcher(headline).find());
     }
 
     /** Whether the process may have given up on its peers: it says so, or nothing at all. */
     public boolean mayBeGivingUp() {
-        return message.isEmpty()
-                || (LastWords.isAboutPeers(Masking.of(message))
-                        && !RUNTIME_ERROR.matcher(message).find());
+        return (headline.isEmpty() && frames.isEmpty())
+                || (LastWords.isAboutPeers(Masking.of(headline))
+                        && !RUNTIME_ERROR.matcher(headline).find());
     }
 }

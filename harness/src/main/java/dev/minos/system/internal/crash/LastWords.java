@@ -18,7 +18,8 @@ final class LastWords {
 
     /** Low log levels, PostgreSQL's refusals of clients, and what follows every uncaught exception of Node.js. */
     private static final Pattern ROUTINE = Pattern.compile("^.{0,80}?(\\b(TRACE|DEBUG|INFO|NOTICE|WARN|WARNING)\\b"
-            + "|\\[(Note|Warning|INF|WRN)]|\\b(LOG|HINT|DETAIL|CONTEXT|STATEMENT): | [DINW] \\| |\\d [*-] "
+            + "|\\[(Note|Warning|INF|WRN)]|\\b(LOG|HINT|DETAIL|CONTEXT|STATEMENT): | [DINW] \\| |^[IW]\\d{4,8} \\d"
+            + "|\\d [*-] (?!.*\\b(ERROR|CRITICAL|FATAL)\\b)"
             + "|level\"?[=:] ?\"?(debug|info|warn)|FATAL: +the database system is )|^Node\\.js v");
 
     private static final Pattern SERVING = Pattern.compile("(?i)\\b(listen|serving|ready|started|starting|running)");
@@ -32,6 +33,10 @@ final class LastWords {
 
     static boolean isRoutine(String line) {
         return ROUTINE.matcher(line).find();
+    }
+
+    static boolean isError(String line) {
+        return ERROR.matcher(line).find();
     }
 
     static boolean hasTime(String line) {
@@ -73,7 +78,7 @@ final class LastWords {
     /** Under faults, a node complains of its peers all the time, so that counts only as the last error. */
     private static boolean isError(List<String> log, int index, List<Integer> later) {
         String line = log.get(index);
-        return ERROR.matcher(line).find() && (later.isEmpty() || !(isAboutPeers(line) || isRepeated(log, index)));
+        return isError(line) && (later.isEmpty() || !(isAboutPeers(line) || isRepeated(log, index)));
     }
 
     /** Whether the line may belong to the stack trace of a runtime that is not in the table. */
@@ -84,7 +89,7 @@ final class LastWords {
                         || !Masking.places(line).isEmpty());
     }
 
-    private static boolean isOrdinary(List<String> log, int index) {
+    static boolean isOrdinary(List<String> log, int index) {
         return SERVING.matcher(log.get(index)).find() || isRepeated(log, index);
     }
 

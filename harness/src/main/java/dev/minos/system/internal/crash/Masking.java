@@ -18,6 +18,8 @@ final class Masking {
 
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.:+/@-])(?=[\\w.:+/@-]*\\d)[\\w.:+/@-]++");
     private static final Pattern NUMBERS = Pattern.compile("#[#\\s,]*#");
+    private static final Pattern OFFSET = Pattern.compile("(?<=\\w)\\+0x\\p{XDigit}+");
+    private static final Pattern SYMBOL = Pattern.compile("^_Z|[a-zA-Z_]{3}::");
     private static final Pattern SPACE = Pattern.compile("[\\p{Cntrl}\\s]+");
 
     private static final Pattern PLACE = Pattern.compile(
@@ -29,14 +31,18 @@ final class Masking {
     static String of(String message) {
         String text = THREAD.matcher(message).replaceAll("");
         text = DIRECTORY.matcher(text).replaceAll("");
+        text = OFFSET.matcher(text).replaceAll("");
         text = VALUE.matcher(text).replaceAll("0");
         text = NUMBER.matcher(text).replaceAll(word -> masked(word.group()));
         text = NUMBERS.matcher(text).replaceAll("#");
         return SPACE.matcher(text).replaceAll(" ").strip();
     }
 
-    /** The name of a file keeps its words. */
+    /** The name of a file or of a function keeps its words. */
     private static String masked(String word) {
+        if (SYMBOL.matcher(word).find()) {
+            return word.replaceAll("\\d+", "#");
+        }
         return word.matches(".*\\.[a-z]{2,}") ? word.replaceAll("[a-zA-Z]*\\d\\p{Alnum}*", "#") : "#";
     }
 

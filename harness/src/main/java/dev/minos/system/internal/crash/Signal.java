@@ -35,6 +35,11 @@ enum Signal {
                 .findFirst();
     }
 
+    /** A program chooses to exit or to abort. Any other signal strikes it unprepared. */
+    boolean isAccident() {
+        return this != SIGABRT;
+    }
+
     int exitCode() {
         return FIRST_EXIT_CODE + number;
     }

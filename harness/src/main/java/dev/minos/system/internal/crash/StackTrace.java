@@ -1,5 +1,7 @@
 package dev.minos.system.internal.crash;
 
+import dev.minos.fault.internal.process.ProcessGroup;
+import java.util.Set;
 import dev.minos.system.internal.crash.TraceFormat.Frame;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,21 +25,34 @@ final class StackTrace {
     /** Python prints the innermost frame last, and then the message. */
     static final String TRACEBACK = "Traceback (most recent call last)";
 
+    static final Pattern EXCEPTION = Pattern.compile("^\\S*(Error|Exception)\\b|" + Pattern.quote(TRACEBACK));
+
+    /** A program makes such an exception only to print its stack. */
+    private static final Pattern BARE = Pattern.compile("(java\\.lang\\.)?(Error|Exception)(: Stack trace)?");
+
+    /** What runtimes print between a message and its frames. */
+    static final Pattern HEADING = Pattern.compile("^(goroutine \\d|stack backtrace:|Current thread |note: "
+            + "|(READ|WRITE) of size | +(left|right): )|" + Pattern.quote(TRACEBACK));
+
     private static final Pattern DETAIL =
             Pattern.compile("^\\[signal |^\\s+panic: |^\\s+what\\(\\): |^# +(SIG|Internal Error)"
                     + "| crashed by signal: |# ==> |Guru Meditation: |Failing assertion: |^SIG[A-Z]+: ");
 
+    /** A report of a race or of leaks has several stacks too. */
     private static final Pattern CAUSE =
-            Pattern.compile("^Caused by: |^\\s+\\[cause]: |^ ---> |^\\S+:\\d+:in [`'].*': ");
-    private static final Pattern CHAIN = Pattern.compile("^(The above exception was|During handling of the above)");
-    private static final Pattern FILLER = Pattern.compile("^(Backtrace:|addr2line: |created by |note: |}$)");
+            Pattern.compile("^Caused by: |^\\s+\\[cause]: |^ ---> |^\\S+:\\d+:in [`'].*': "
+                    + "|^\\s*Previous (atomic )?(read|write) (of size|at) |^  Mutex \\w+ acquired here|^(Direct|Indirect) leak of ");
 
-    /** Rust and glibc name the place in the first line. */
+    private static final Pattern CHAIN = Pattern.compile("^(The above exception was|During handling of the above)");
+    private static final Pattern FILLER = Pattern.compile("^(Backtrace:|addr2line: |created by |note: |}$|Goroutine \\d.* created at:|SUMMARY: )");
+
+    /** Rust, UndefinedBehaviorSanitizer and glibc name the place in the first line. */
     private static final Pattern PLACE =
-            Pattern.compile(" panicked at (?:'.*', )?(?:/\\S*/)?(\\S+:\\d+):\\d+|:\\d+: (.+): Assertion `");
+            Pattern.compile("(?: panicked at (?:'.*', )?|^(?=\\S+: runtime error: ))(?:/\\S*/)?(\\S+:\\d+):\\d+|:\\d+: (.+): Assertion `");
 
     private final List<String> log;
     private final int from;
+    private final Set<TraceFormat> table;
     private final List<String> messages = new ArrayList<>();
 
     /** The frames of each exception of a chain, the innermost first. */
@@ -46,22 +61,29 @@ final class StackTrace {
     private @Nullable TraceFormat format;
     private boolean isInTraceback;
     private boolean expectsTraceback = true;
+    private final boolean isAnnounced;
     private int to;
 
-    StackTrace(List<String> log, int from, Predicate<String> isCrashLine) {
+    /** The lines up to this index may be part of the message: that of the first frame, or else of the next crash. */
+    private int messageEnd;
+
+    StackTrace(List<String> log, int from, Predicate<String> isCrashLine, Set<TraceFormat> table) {
+        this.table = table;
         this.log = log;
         this.from = from;
         this.to = from + 1;
-        if (!take(from) || (messages.isEmpty() && !isInTraceback)) {
+        this.isAnnounced = isCrashLine.test(log.get(from));
+        if (!take(from) || (messages.isEmpty() && !isInTraceback && (format == null || isAnnounced))) {
             messages.add(log.get(from));
         }
+        messageEnd = from + 1;
         for (int i = from + 1; i < log.size() && i - from < CrashReader.MOST_LINES; i++) {
-            String line = log.get(i);
             if (take(i)) {
                 to = i + 1;
-            } else if (isCrashLine.test(line) || endsAt(i)) {
+            } else if (isCrashLine.test(log.get(i)) || endsAt(i)) {
                 break;
             }
+            messageEnd = format == null ? i + 1 : messageEnd;
         }
     }
 
@@ -90,7 +112,7 @@ final class StackTrace {
             stacks.add(new ArrayList<>());
             messages.add(line);
         }
-        Optional<Frame> frame = format == null ? TraceFormat.frameAt(log, index) : format.frame(log, index);
+        Optional<Frame> frame = format == null ? TraceFormat.frameAt(table, log, index) : format.frame(log, index);
         if (frame.isPresent() && (isNear || frame.get().format() == TraceFormat.NATIVE)) {
             format = frame.get().format();
             expectsTraceback = false;
@@ -130,6 +152,7 @@ final class StackTrace {
             return true;
         }
         return (format == TraceFormat.RUBY && isRubyMessage(index))
+                || (line.startsWith("note: ") && index - to < LEAD)
                 || ((format != null || index == to)
                         && (isIndented(line) || FILLER.matcher(line).find()));
     }
@@ -147,24 +170,66 @@ final class StackTrace {
         return format;
     }
 
-    CrashReport report() {
-        List<String> frames =
-                stacks.stream().flatMap(stack -> top(stack).stream()).toList();
-        Matcher place = PLACE.matcher(log.get(from));
-        if (frames.isEmpty() && place.find()) {
-            frames = List.of(place.group(place.group(1) == null ? 2 : 1));
+    /** Whether it has frames of a known form, but begins in a way that their runtime does not. */
+    boolean isForeign() {
+        String first = log.get(from);
+        if (format == null || format.announces(first) || (isAnnounced && format.isOfHandler())) {
+            return false;
         }
-        return new CrashReport(
-                "", String.join(" | ", messages.stream().map(String::strip).toList()), frames, from, to);
+        boolean continuesChain = log.subList(Math.max(0, from - 2), from).stream().anyMatch(CHAIN.asPredicate());
+        boolean hasException = log.subList(from, messageEnd).stream().anyMatch(line -> line.contains(TRACEBACK))
+                || CAUSE.matcher(first).find()
+                || (EXCEPTION.matcher(first).find() && !BARE.matcher(first).matches());
+        return continuesChain || !hasException;
+    }
+
+    CrashReport report() {
+        boolean isForeign = isForeign();
+        List<String> frames = new ArrayList<>();
+        stacks.forEach(stack -> frames.addAll(top(stack, isForeign ? stack.size() : TOP_FRAMES)));
+        Matcher place = PLACE.matcher(log.get(from));
+        String places = Masking.places(log.get(from)).strip();
+        if (frames.isEmpty() && place.find()) {
+            frames.add(place.group(place.group(1) == null ? 2 : 1));
+        } else if (isForeign && !frames.isEmpty() && !places.isEmpty()) {
+            frames.add(places);
+        }
+        String headline = String.join(" | ", messages.stream().map(String::strip).toList());
+        // A handler's advice and statistics say nothing more once the place and the reason are known.
+        boolean isExplained = format != null
+                && !frames.isEmpty()
+                && (Signal.namedIn(log.get(from)).filter(Signal::isAccident).isPresent()
+                        || (format.isOfHandler() && messages.size() > 1));
+        return new CrashReport("", List.of(), headline, isExplained ? List.of() : unread(), frames, from, to);
+    }
+
+    /** The lines after the first that the table does not explain. Without frames, the ordinary log ends them. */
+    private List<String> unread() {
+        List<String> lines = new ArrayList<>();
+        for (int i = from + 1; i < messageEnd; i++) {
+            String line = log.get(i);
+            boolean isLogged = LastWords.hasTime(line) || LastWords.isRoutine(line);
+            if (format == null && i >= to && (isLogged || log.get(to - 1).startsWith("note: "))) {
+                break;
+            }
+            if (!line.isBlank()
+                    && !line.startsWith(ProcessGroup.NOTE)
+                    && !messages.contains(line)
+                    && !LastWords.isRoutine(line)
+                    && !HEADING.matcher(line).find()) {
+                lines.add(line);
+            }
+        }
+        return lines;
     }
 
     /** If a library may fill the top frames, its caller is added. */
-    private static List<String> top(List<Frame> stack) {
+    private static List<String> top(List<Frame> stack, int most) {
         List<Frame> own = stack.stream().filter(Frame::isOwn).toList();
         Stream<String> top = IntStream.range(0, own.size())
                 .mapToObj(i -> own.get(i).name() + (i == 0 ? own.get(i).line() : ""))
                 .distinct()
-                .limit(TOP_FRAMES);
+                .limit(most);
         Stream<String> caller = own.stream()
                 .filter(frame -> !frame.origin().equals(own.get(0).origin()))
                 .limit(1)

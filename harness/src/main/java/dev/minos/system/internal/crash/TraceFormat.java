@@ -1,5 +1,6 @@
 package dev.minos.system.internal.crash;
 
+import java.util.Set;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -44,9 +45,22 @@ public enum TraceFormat {
             "(?:\\h+from )?(?<file>\\S+):(?<line>\\d+):in [`'](?<function>[^']+)'",
             "/lib/ruby/\\d|<internal:"),
     SANITIZER(
-            List.of("==ERROR: AddressSanitizer: "),
+            List.of("==ERROR: \\w+Sanitizer: ", "==WARNING: MemorySanitizer: ", Lines.UNDEFINED_BEHAVIOR),
             "\\h*#\\d+ +0x\\w+ in (?<function>[^\\s(]+)(?<file>)(?<line>)",
-            " in (__|_start)"),
+            " in (__|_start|(\\w+ )?std::)"),
+    THREAD_SANITIZER(
+            List.of(Lines.RACE),
+            "\\h+#\\d+ (?!0x)(?<function>.+?) \\S+ \\(\\S+\\+0x\\w+\\)(?<file>)(?<line>)",
+            "#\\d+ (<null>|__|(\\w+ )?std::)|\\(lib(tsan|c|stdc\\+\\+)\\.so"),
+    GO_RACE(
+            List.of(Lines.GO_RACE),
+            "\\h+(?<function>\\S+)\\(\\)\\n\\h+\\S.*\\.(?:go|s):\\d(?<file>)(?<line>)",
+            "^\\h+(runtime|internal|sync|reflect|bytes|strings|sort|slices)[./]"),
+    /** Abseil adds the size of a frame. */
+    GLOG(
+            List.of(),
+            "(?:PC:)?\\h+@\\h+(?:0x\\w+|\\(nil\\))\\h+(?:(?:\\d+|\\(unknown\\))\\h+)?(?<function>\\S.*)(?<file>)(?<line>)",
+            " (\\(unknown\\)$|(google|absl|std)::|__|(_start|abort|raise|gsignal|start_thread|clone3?)$)"),
     /** C and C++ with glibc's backtrace, and what a shell says of a child that a signal has ended. */
     NATIVE(
             List.of(
@@ -60,9 +74,17 @@ public enum TraceFormat {
             "[^(\\n]*\\((?<function>.+?)(?:\\+0x\\w+)?\\) ?\\[0x\\w+](?<file>)(?<line>)",
             "libc[._-]|libpthread|linux-vdso|\\((__|_start|abort|raise|gsignal)|(?i:stack_?trace|fatal_signal|sigsegv)");
 
-    /** These end only a thread, so they explain no exit. */
+    /** Reports after which a process goes on. A constant of the enum cannot use its static fields. */
+    private static final class Lines {
+        static final String RACE = "WARNING: ThreadSanitizer: .*\\(pid=\\d+\\)";
+        static final String GO_RACE = "WARNING: DATA RACE$";
+        static final String UNDEFINED_BEHAVIOR = "\\.(c|cc|cpp|cxx|h|hh|hpp):\\d+:\\d+: runtime error: ";
+    }
+
+    /** These end at most a thread, so they explain no exit. */
     private static final Pattern SURVIVABLE = Pattern.compile(
-            "^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception|^(Caused by: )?java\\.lang\\.");
+            "^Exception in thread (?!\"main\")|thread '(?!main')|panic serving |report_on_exception|^(Caused by: )?java\\.lang\\.|"
+                    + String.join("|", Lines.RACE, Lines.GO_RACE, Lines.UNDEFINED_BEHAVIOR));
 
     private static final int GO_PANIC = 2;
 
@@ -76,7 +98,7 @@ public enum TraceFormat {
     private static final Pattern ORIGIN = Pattern.compile(".*(-packages|node_modules|gems)/[^/]+|.*/|([^.]+\\.){0,3}");
 
     @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
-    private final List<String> crashLines;
+    private final List<Pattern> crashLines;
 
     private final Pattern frame;
     private final Pattern library;
@@ -87,7 +109,7 @@ public enum TraceFormat {
      * @param library what a frame contains that is not the store's own
      */
     TraceFormat(List<String> crashLines, String frame, String library) {
-        this.crashLines = crashLines;
+        this.crashLines = crashLines.stream().map(Pattern::compile).toList();
         this.frame = Pattern.compile(frame);
         this.library = Pattern.compile(library);
     }
@@ -99,14 +121,15 @@ public enum TraceFormat {
     record Frame(TraceFormat format, String name, String line, String origin, boolean isOwn) {}
 
     public static List<Pattern> crashLines() {
-        return Arrays.stream(values())
-                .flatMap(format -> format.crashLines.stream())
-                .map(Pattern::compile)
-                .toList();
+        return Arrays.stream(values()).flatMap(format -> format.crashLines.stream()).toList();
     }
 
-    static Optional<Frame> frameAt(List<String> log, int index) {
-        return Arrays.stream(values())
+    boolean announces(String line) {
+        return crashLines.stream().anyMatch(pattern -> pattern.matcher(line).find());
+    }
+
+    static Optional<Frame> frameAt(Set<TraceFormat> table, List<String> log, int index) {
+        return table.stream()
                 .flatMap(format -> format.frame(log, index).stream())
                 .findFirst();
     }
@@ -146,6 +169,11 @@ public enum TraceFormat {
 
     /** Whether a dump of threads, registers or statistics follows the stack, and then the end of the process. */
     boolean dumpsState() {
-        return this == GO || this == NATIVE || this == SANITIZER || this == JVM_FAULT;
+        return this == GO || this == SANITIZER || isOfHandler();
+    }
+
+    /** Whether a handler prints these frames, which begins in words of its own. */
+    boolean isOfHandler() {
+        return this == NATIVE || this == GLOG || this == JVM_FAULT;
     }
 }

@@ -125,7 +125,7 @@ final class CrashScanTest {
                 Files.write(log, all);
                 assertEquals(
                         List.of(
-                                "the log of n1 reports a crash, line 5: panic: né",
+                                "the log of n1 reports a crash, line 5: 50% | panic: né | no panic: yes",
                                 "the log of n1 reports a crash, line 7: level=error"),
                         scan.crashes(List.of("n1")).values().stream()
                                 .map(Note::clause)

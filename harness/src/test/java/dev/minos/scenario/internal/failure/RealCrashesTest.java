@@ -39,6 +39,7 @@ final class RealCrashesTest {
     private Path nodes = Path.of("");
 
     private List<String> excused = List.of();
+    private CrashScan scan = new CrashScan(nodes, RULES, node -> List.of());
 
     /** @param code 0 if the process survived */
     private record Output(String log, int code) {
@@ -71,7 +72,7 @@ final class RealCrashesTest {
     static List<String> programs() throws IOException {
         try (Stream<Path> all = Files.list(OUTPUTS)) {
             return all.map(path -> path.getFileName().toString())
-                    .filter(name -> name.contains("-") && !name.startsWith("silent"))
+                    .filter(name -> name.contains("-") && !name.startsWith("silent") && !name.startsWith("erlang"))
                     .sorted()
                     .toList();
         }
@@ -228,6 +229,56 @@ final class RealCrashesTest {
         assertEquals(List.of(only(crash)), kinds("sigterm line", new Output("INFO bye\n", 1).after(crash.log)));
     }
 
+    @Test
+    void theEntriesOfTheLastReleaseStillMatch() throws IOException {
+        for (String line : Files.readAllLines(OUTPUTS.resolve("released.tsv"))) {
+            String[] row = line.split("\t");
+            assertEquals(CrashKey.inAnyBuild(row[1]), only(Output.of(row[0])).key(), row[0]);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c-race", "go-race", "c-undefined"})
+    void aSanitizersReportFailsARunUnderAnyFaultAndExplainsNoExit(String program) throws IOException {
+        Output report = Output.of(program + "/replay");
+        assertEquals(List.of(only(report)), kinds("met_error line", report));
+        assertEquals(2, kinds("line", new Output(report.log, 1)).size());
+        assertEquals(
+                Set.of(only(report), only(Output.of(program + "/compact"))),
+                Set.copyOf(kinds("line", Output.of(program + "/compact").after(report.log))));
+    }
+
+    @Test
+    void bothSidesOfARaceIdentifyIt() throws IOException {
+        String deep = Output.of("go-race/replay")
+                .log
+                .replace("  main.replay()", "  main.a()\n   a.go:1\n  main.b()\n   a.go:1\n  main.c()\n   a.go:1\n  main.d()");
+        assertNotEquals(only(new Output(deep, 0)), only(new Output(deep.replace("elect", "vote"), 0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"glog-check, the log has a gap", "abseil-check, the log has a gap", "other-hook, `None` value"})
+    void theVerdictBeginsWithTheMessageAndNotWithASignalOrAFrame(String program, String message) throws IOException {
+        Output crash = Output.of(program + "/replay");
+        FailureKind kind = only(crash);
+        assertTrue(kind.description().contains(message), kind::description);
+        assertTrue(kind.trace().toString().contains(message), kind.trace()::toString);
+        String sentence = scan.ended("n1", crash.code).get(0).sentence();
+        assertTrue(sentence.contains(message), sentence);
+    }
+
+    @Test
+    void theDeathOfAnErlangProcessIsQuotedAndIsNoCrash() throws IOException {
+        String routine = "** Reason for termination ==\n** {nodedown,n2}\n";
+        assertEquals(List.of(), kinds("line", Output.of("erlang-server/replay").after(routine + routine)));
+        assertEquals(
+                List.of(
+                        "line 10 of n1: ** {{badmatch,error},",
+                        "line 22 of n1: exception error: no match of right hand side value error",
+                        "line 2 of n1: ** {nodedown,n2}"),
+                scan.processDeaths());
+    }
+
     private FailureKind only(Output output) throws IOException {
         List<FailureKind> kinds = kinds("line", output);
         assertEquals(
@@ -251,7 +302,7 @@ final class RealCrashesTest {
                         Kind.valueOf(word.toUpperCase(Locale.ROOT)), events.size(), bytes, output.code, "fault"));
             }
         }
-        CrashScan scan = new CrashScan(nodes, RULES, node -> events);
+        scan = new CrashScan(nodes, RULES, node -> events);
         List<Note> failures = new ArrayList<>(scan.crashes(List.of("n1")).values());
         excused = new ArrayList<>(scan.excused());
         for (var exit : ExitRule.ofExits(events).entrySet()) {

@@ -31,6 +31,7 @@ public final class FinishedRuns {
 
     boolean interrupted;
     List<Note> doubtful = List.of();
+    List<String> processDeaths = List.of();
     List<ClusterFacts.OutsideFile> outside = List.of();
 
     private FinishedRuns(Scenario scenario, Traffic traffic) {
@@ -47,7 +48,7 @@ public final class FinishedRuns {
         ClusterFacts cluster = new ClusterFacts(
                 NODES,
                 new FaultTimeline(false),
-                new ClusterFacts.Crashes(List.of(), doubtful, List.of(), List.of(), true),
+                new ClusterFacts.Crashes(List.of(), doubtful, List.of(), List.of(), processDeaths, true),
                 List.of(),
                 List.of(),
                 false,

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.rule;
 
+import dev.minos.scenario.Clause;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,6 +46,17 @@ final class RunRulesTest {
         run.doubtful = List.of(Effect.STORE_FAILED.of("the log of n1 reports a crash"));
         assertFalse(run.judged().has(Effect.STORE_FAILED));
         assertTrue(run.judged().observations().remark().endsWith("the log of n1 reports a crash."));
+    }
+
+    @Test
+    void theDeathOfAnErlangProcessIsQuotedAndFailsNoRun() {
+        FinishedRuns run = calm();
+        run.processDeaths = List.of("line 6 of n1: ** {{badmatch,error},");
+        assertFalse(run.judged().has(Effect.STORE_FAILED));
+        assertTrue(run.judged().observations().remark().contains("badmatch"));
+        assertEquals(
+                Clause.Kind.PROCESS_DIED,
+                run.judged().with(Effect.FACT).get(0).kind());
     }
 
     @Test

@@ -158,7 +158,7 @@ public final class SearchCommand implements Callable<Integer> {
     @Option(
             names = "--store-build",
             paramLabel = "TEXT",
-            description = "The store's version or commit, for the page and the summaries. Default: none.")
+            description = "The store's version or commit, for the page and to continue a sweep. Default: none.")
     private String storeBuild = "";
 
     @Option(names = "--stop-at-violation", description = "End the search with its first new finding.")

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.sweep;
 
+import java.time.Duration;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
@@ -75,6 +76,11 @@ public final class Sweep implements Strategy {
 
     private final String setup;
     private @Nullable SweepRecord record;
+    
+    /** The sweep that this one continues, once it has recorded its own tour. */
+    private @Nullable SweepRecord continued;
+
+    private long longestRecordingNanos;
     private int round;
     private int tested;
     private boolean awaitsValues;
@@ -131,17 +137,23 @@ public final class Sweep implements Strategy {
                 .toString();
     }
 
-    /** Continues the latest of these sweeps that had the same setup, unless this search's part of it has ended. */
+    /**
+     * Continues the latest of these sweeps that had the same setup, unless this search's part of it has ended. A store whose
+     * build has no name may have changed, so a shard then joins only a sweep in which it has no result yet.
+     */
     public void resume(Collection<SweepRecord> earlier) {
         earlier.stream()
                 .filter(one -> one.tour().setup().equals(setup))
                 .max(Comparator.comparingInt(one -> one.tour().round()))
                 .ifPresent(latest -> {
                     round = latest.tour().round() + 1;
+                    List<Trial> own = latest.trials().filter(part::has).toList();
+                    boolean isCurrent = !part.build.isEmpty()
+                            || (part.shards > 1 && own.stream().allMatch(trial -> latest.of(trial).isEmpty()));
                     // Alone, a tour that lacks a phase cannot pass, and the user may have removed the cause.
                     boolean canPass =
                             !rules.isAlone() || latest.tour().unrecorded().isEmpty();
-                    record = canPass && latest.trials().filter(part::has).anyMatch(latest::isOpen) ? latest : null;
+                    continued = isCurrent && canPass && own.stream().anyMatch(latest::isOpen) ? latest : null;
                 });
     }
 
@@ -168,14 +180,11 @@ public final class Sweep implements Strategy {
     private Stream<Trial> due(SweepRecord known) {
         return known.trials()
                 .filter(part::has)
-                .filter(trial -> known.isOpen(trial) || (known.isTested(trial) && isDueAgain(trial)));
+                .filter(trial -> known.isOpen(trial) || (known.isTested(trial) && isRepeatable(trial)));
     }
 
-    /** Unless its build is named, the store may have changed, so the trials of earlier searches are due again. */
-    private boolean isDueAgain(Trial trial) {
-        Result latest = attempted.get(trial);
-        boolean needsMore = tested < LEAST_TESTED;
-        return latest == null ? needsMore || part.build.isEmpty() : needsMore && latest == Result.TESTED;
+    private boolean isRepeatable(Trial trial) {
+        return tested < LEAST_TESTED && attempted.getOrDefault(trial, Result.TESTED) == Result.TESTED;
     }
 
     @Override
@@ -324,6 +333,8 @@ public final class Sweep implements Strategy {
             boolean isWhole = run.calls().size() > last + 1
                     && run.attempts().stream().limit(last).allMatch(FaultWindow::tookEffect);
             if (isWhole && hasVerdict(conclusion)) {
+                run.attempts()
+                        .forEach(fault -> longestRecordingNanos = Math.max(longestRecordingNanos, fault.fromNanos()));
                 phase.shown()
                         .forEach((shown, index) ->
                                 recorded.putIfAbsent(shown, run.calls().get(index)));
@@ -382,7 +393,10 @@ public final class Sweep implements Strategy {
                     .filter(phase ->
                             stops.stream().noneMatch(stop -> stop.call().phase().equals(phase)))
                     .toList();
-            record = new SweepRecord(new Tour(setup, round, stops, unrecorded().toList(), idle));
+            long millis = Duration.ofNanos(longestRecordingNanos).toMillis();
+            Tour tour = new Tour(setup, round, stops, unrecorded().toList(), idle, millis);
+            record = continued == null ? new SweepRecord(tour) : continued;
+            record.add(tour);
         }
     }
 }

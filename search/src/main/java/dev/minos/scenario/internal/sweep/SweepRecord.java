@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.sweep;
 
+import java.time.Duration;
 import dev.minos.report.internal.html.Formats;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,7 @@ public final class SweepRecord {
     private final Map<Tour.Call, Tour.Stop> stops = new LinkedHashMap<>();
     private final String setup;
     private final int round;
+    private long millis;
 
     /** One fault at one call. */
     public record Trial(Tour.Call call, SweepFault fault) {}
@@ -45,10 +47,11 @@ public final class SweepRecord {
         add(tour);
     }
 
-    /** Each shard records a tour of its own, and the sweep owes the calls of all. */
+    /** Each search and shard records a tour of its own, and the sweep owes the calls of all. */
     public void add(Tour tour) {
         unrecorded.addAll(tour.unrecorded());
         idle.addAll(tour.idle());
+        millis = Math.max(millis, tour.millis());
         for (Tour.Stop stop : tour.stops()) {
             stops.putIfAbsent(stop.call(), stop);
             stop.faults().forEach(fault -> results.putIfAbsent(new Trial(stop.call(), fault), new ArrayList<>()));
@@ -60,7 +63,7 @@ public final class SweepRecord {
     }
 
     Tour tour() {
-        return new Tour(setup, round, List.copyOf(stops.values()), List.copyOf(unrecorded), List.copyOf(idle));
+        return new Tour(setup, round, List.copyOf(stops.values()), List.copyOf(unrecorded), List.copyOf(idle), millis);
     }
 
     Stream<Trial> trials() {
@@ -154,7 +157,7 @@ public final class SweepRecord {
                         ? ""
                         : counts.failedCalls + " of " + counts.calls + " calls were failed in turn, and ")
                 + counts.testedTrials + " of " + counts.trials + " trials of an error or a crash were judged."
-                + (counts.openTrials == 0 ? "" : " Run the search again to continue it."));
+                + (counts.openTrials == 0 ? "" : " A search that names the same --store-build continues it."));
         long unjudged = givenUp().filter(this::lacksVerdict).count();
         long missed = givenUp().count() - unjudged;
         if (missed + unjudged > 0) {
@@ -166,6 +169,10 @@ public final class SweepRecord {
                 .distinct()
                 .forEach(phase -> lines.add("Not tested: the calls of '" + phase + "', which could not be recorded."));
         idle.forEach(phase -> lines.add("Not tested: '" + phase.text() + "', of which no disk call was seen."));
+        if (millis > 0) {
+            lines.add("The calls were recorded in runs of up to " + Formats.duration(Duration.ofMillis(millis).toNanos())
+                    + ", so they lack any work that the store does more rarely.");
+        }
         return lines;
     }
 }

@@ -17,16 +17,18 @@ import java.util.stream.Collectors;
  * its first trial.
  *
  * @param setup what a later search must have in common with this one to continue it
- * @param round how many sweeps with that setup had ended before
+ * @param round how many sweeps with that setup came before
  * @param unrecorded the phases that could not be run
  * @param idle the writes and operations that ran without a call of their own
+ * @param millis the length of its longest recording; 0 in the journals of earlier releases
  */
 public record Tour(
         String setup,
         int round,
         List<Stop> stops,
         List<Phase> unrecorded,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> idle) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Phase> idle,
+        long millis) {
 
     /** Of files that differ only in their numbers. An operation's fsyncs count in all that the run has listed. */
     private static final int MOST_FILES = 3;

@@ -154,6 +154,7 @@ public record Entry(
      * @param cleared the earlier or known findings whose scenario it ran and passed, by their {@link Finding#id}
      * @param findings each finding that it counts for, as its key followed by its run
      * @param covered its failures that known findings covered
+     * @param recurred the known findings whose scenario it ran, and which covered its failure
      */
     public record Results(
             List<Outcome> workloads,
@@ -161,13 +162,15 @@ public record Entry(
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> known,
             List<String> cleared,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> findings,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Covered> covered) {}
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Covered> covered,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> recurred) {}
 
     /**
      * @param faults the kinds of fault in the episode
      * @param broad whether the entry has only the key that 0.5.0 gave the failure
+     * @param generic whether nothing but a symptom that other bugs may share, and the faults, made the entry match
      */
-    public record Covered(String entry, String key, List<String> faults, boolean broad) {}
+    public record Covered(String entry, String key, List<String> faults, boolean broad, boolean generic) {}
 
     /**
      * @param struck the kinds of fault in a finding's episode
@@ -224,20 +227,25 @@ public record Entry(
         /** Returns a name that is the same in every search. */
         @JsonProperty
         public String id() {
-            return known.isEmpty() ? "finding-%08x".formatted((key + identifyingFaults()).hashCode()) : known;
+            return known.isEmpty() ? "finding-%08x".formatted((key + identifyingFaults() + call()).hashCode()) : known;
         }
 
         List<String> identifyingFaults() {
             return Identity.is(CrashKey.SPECIFIC, key) ? List.of() : faults;
         }
 
+        /** Returns the disk call that identifies a finding of the sweep; empty for any other, and for a specific crash. */
+        String call() {
+            return identifyingFaults().isEmpty() ? "" : FaultKinds.callOf(reproduction.plan());
+        }
+
         /** For grouping. It is wider than the finding's entry, since a new finding has already failed the search. */
         Identity identity() {
-            return new Identity(symptoms, faults, null, true);
+            return new Identity(symptoms, faults, null, true, call());
         }
 
         Identity.Failure failure() {
-            return new Identity.Failure(key, details.releasedKeys(), details.struck(), faults, minimal);
+            return new Identity.Failure(key, details.releasedKeys(), details.struck(), faults, minimal, call());
         }
 
         /** Only a run that failed again shows that the other kinds of fault are not needed. */

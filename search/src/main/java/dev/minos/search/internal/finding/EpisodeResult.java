@@ -159,7 +159,10 @@ public record EpisodeResult(
                                 .map(one -> one.finding().key() + one.finding().run())
                                 .distinct()
                                 .toList(),
-                        covered),
+                        covered,
+                        names.stream()
+                                .filter(name -> covered.stream().anyMatch(one -> one.entry().equals(name)))
+                                .toList()),
                 episode.strategy(),
                 finished.situations());
     }

@@ -1,5 +1,6 @@
 package dev.minos.search.internal.finding;
 
+import dev.minos.fault.internal.support.NthFile;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.FaultFamily;
@@ -28,6 +29,21 @@ final class FaultKinds {
                 .findFirst()
                 .orElse(FaultKind.nameOf(fault));
         return CrashRecord.isStrict(fault) ? Stream.of(kind, FaultFamily.STRICT_DISK.text()) : Stream.of(kind);
+    }
+
+    /** Returns the call at which a plan strikes if it is a trial of the sweep, without the number of its file; otherwise "". */
+    static String callOf(List<String> plan) {
+        try {
+            List<String> calls = plan.stream()
+                    .flatMap(line -> Stream.ofNullable(Plan.Step.parse(line).trigger()))
+                    .flatMap(trigger -> NthFile.parse(trigger.argument()).stream())
+                    .map(NthFile::step)
+                    .distinct()
+                    .toList();
+            return calls.size() == 1 ? calls.get(0) : "";
+        } catch (IllegalArgumentException noStep) {
+            return "";
+        }
     }
 
     /** A plan that this release cannot read has none. */

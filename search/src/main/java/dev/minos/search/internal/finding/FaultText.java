@@ -63,7 +63,7 @@ public final class FaultText {
      *
      * @param ran each begins with the name of a fault that ran to a verdict
      */
-    static List<String> neverRan(Collection<String> listed, Collection<String> ran) {
+    static List<String> neverRan(Collection<String> listed, Collection<String> ran, boolean onlySweeps) {
         List<String> left = listed.stream()
                 .filter(fault -> ran.stream().noneMatch(one -> (one + " ").startsWith(fault + " ")))
                 .toList();
@@ -73,7 +73,7 @@ public final class FaultText {
             String names = left.stream().map(FaultText::name).collect(Collectors.joining(", "));
             lines.add("These faults never ran to a verdict: " + names + ".");
         }
-        if (!ofDisks.isEmpty() && left.containsAll(ofDisks)) {
+        if (!onlySweeps && !ofDisks.isEmpty() && left.containsAll(ofDisks)) {
             lines.add(
                     "The search has not got to the disk faults; run it again to continue it, or run it with --crash-points.");
         }

@@ -67,7 +67,7 @@ public final class Findings {
     /** @param earlier the episodes before it on its cluster */
     public Triage triage(List<RunResult> results, List<Scenario> earlier) throws IOException {
         if (results.stream().noneMatch(result -> result.conclusion() == Conclusion.VIOLATED)) {
-            return new Triage(List.of(), KnownFindings.NONE, List.of());
+            return new Triage(List.of(), KnownFindings.NONE, List.of(), "");
         }
         Path run = results.get(0).directory();
         List<String> faults = new ArrayList<>();
@@ -79,7 +79,8 @@ public final class Findings {
             earlier.forEach(one -> one.faults().forEach(fault -> faults.add(fault.line())));
         }
         List<String> kinds = FaultKinds.of(faults.stream());
-        return new Triage(directory.own().groups(), known.loggedIn(run), kinds);
+        String call = FaultKinds.callOf(results.get(0).scenario().plan().lines());
+        return new Triage(directory.own().groups(), known.loggedIn(run), kinds, call);
     }
 
     /** The finding that a failure counts for, whether that is still to be replayed, and the entry that covers it. */
@@ -104,7 +105,7 @@ public final class Findings {
             List<FailureKind> failures = new ArrayList<>(workload.failures());
             failures.sort(Comparator.comparing(kind -> !triage.isNew(kind)));
             for (FailureKind kind : failures) {
-                Triage current = new Triage(directory.own().groups(), triage.known(), triage.faults());
+                Triage current = new Triage(directory.own().groups(), triage.known(), triage.faults(), triage.call());
                 found.add(count(new Occurrence(kind, workload, run, after), current, forKnown));
             }
         }
@@ -126,11 +127,12 @@ public final class Findings {
                         entry.name(),
                         kind.key(),
                         faults,
-                        !entry.identity().symptoms().contains(kind.key()));
+                        !entry.identity().symptoms().contains(kind.key()),
+                        entry.isGenericFor(kind.key()));
         FindingGroup group = triage.groupOf(kind).orElse(null);
         Scenario scenario = failure.workload.episode().fitted();
         String name = entry == null ? "" : entry.name();
-        Entry.Finding old = group == null ? recurring(scenario, Identity.Failure.of(kind, faults), name) : null;
+        Entry.Finding old = group == null ? recurring(scenario, triage.failure(kind), name) : null;
         if (old != null) {
             return new Found(old, kind, false, covered);
         }
@@ -138,9 +140,9 @@ public final class Findings {
                 && entry != null
                 && !entry.identity().coversUnderAnyFault(kind.key())
                 && !entry.identity().faults().containsAll(faults);
-        boolean differs = variants.add(List.of(kind.key(), faults, scenario.nodes()));
+        boolean differs = variants.add(List.of(kind.key(), faults, triage.call(), scenario.nodes()));
         if (group != null) {
-            boolean fits = group.isKnown() || group.finding().identity().covers(Identity.Failure.of(kind, faults));
+            boolean fits = group.isKnown() || group.finding().identity().covers(triage.failure(kind));
             boolean isKept =
                     Files.exists(directory.kept(failure.workload.episode().number()));
             boolean hasRoom = isDoubtful || (!isKept && group.episodes().size() < EPISODES_OF_A_FINDING);

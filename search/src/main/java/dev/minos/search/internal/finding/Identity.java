@@ -1,7 +1,6 @@
 package dev.minos.search.internal.finding;
 
 import dev.minos.scenario.internal.failure.CrashKey;
-import dev.minos.scenario.internal.failure.FailureKind;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,22 +12,29 @@ import org.jspecify.annotations.Nullable;
  * @param faults the kinds of fault that a failure must have
  * @param onlyUnder the kinds that its episode may have beside those; null for any
  * @param anyCause whether it stands for every crash with an exit code, if nothing else is known of the crash
+ * @param call the disk call that a trial of the sweep must aim at; empty for any episode
  */
 record Identity(
         List<String> symptoms,
         List<String> faults,
         @Nullable List<String> onlyUnder,
-        boolean anyCause) {
+        boolean anyCause,
+        String call) {
+    Identity {
+        symptoms = symptoms.stream().map(CrashKey::inAnyBuild).toList();
+    }
+
     /**
      * One failure of an episode.
      *
      * @param struck the kinds of fault in the episode
      * @param needed those that it may need
      * @param minimal whether shrinking has shown that it needs all of these
+     * @param call the disk call that its episode aimed at; empty unless that was a trial of the sweep
      */
-    record Failure(String key, List<String> releasedKeys, List<String> struck, List<String> needed, boolean minimal) {
-        static Failure of(FailureKind kind, List<String> struck) {
-            return new Failure(kind.key(), kind.releasedKeys(), struck, struck, false);
+    record Failure(String key, List<String> releasedKeys, List<String> struck, List<String> needed, boolean minimal, String call) {
+        Failure {
+            key = CrashKey.inAnyBuild(key);
         }
 
         boolean mayNeedOnly(List<String> kinds) {
@@ -42,6 +48,7 @@ record Identity(
         }
         boolean isListed = symptoms.contains(failure.key) && (anyCause || !is(CrashKey.CODE_ONLY, failure.key));
         return (isListed || !Collections.disjoint(symptoms, failure.releasedKeys))
+                && (call.isEmpty() || call.equals(failure.call))
                 && failure.mayNeedOnly(faults)
                 && failure.struck.stream().allMatch(this::allows);
     }

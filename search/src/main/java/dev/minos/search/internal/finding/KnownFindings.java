@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record KnownFindings(List<Known> entries) {
     public static final KnownFindings NONE = new KnownFindings(List.of());
 
+    private static final String ANY_CALL = "any";
+
     /**
      * @param log text that a node must have logged in the episode; may be empty
      * @param reproduction the scenario in the entry itself. The file {@code scenario} takes its place
@@ -34,7 +36,11 @@ public record KnownFindings(List<Known> entries) {
             Identity identity,
             String log,
             @Nullable Path scenario,
-            @Nullable Scenario reproduction) {}
+            @Nullable Scenario reproduction) {
+        boolean isGenericFor(String key) {
+            return !identity.coversUnderAnyFault(key) && log.isEmpty() && identity.call().isEmpty();
+        }
+    }
 
     public static KnownFindings read(Path file) throws IOException {
         String text = YamlMap.textOf(file);
@@ -49,7 +55,7 @@ public record KnownFindings(List<Known> entries) {
 
     private static Known entry(String name, YamlMap yaml, Path file) {
         yaml.allowing(
-                List.of("reason", "symptoms", "faults", "only-under", "any-cause", "log", "scenario", "reproduction"));
+                List.of("reason", "symptoms", "faults", "call", "only-under", "any-cause", "log", "scenario", "reproduction"));
         if (name.isBlank() || yaml.text("reason").isBlank()) {
             throw yaml.mistake(
                     "reason", "A known finding needs a name and a reason, such as a link to its bug report.");
@@ -62,12 +68,17 @@ public record KnownFindings(List<Known> entries) {
             throw yaml.mistake("scenario", "There is no file " + scenario + ".");
         }
         String log = yaml.has("log") ? yaml.text("log") : "";
+        Scenario reproduction = yaml.has("reproduction") ? ScenarioReader.readRecorded(yaml.map("reproduction")) : null;
+        // An entry of 0.6.0 has its call only in its scenario.
+        List<String> plan = reproduction == null ? List.of() : reproduction.plan().lines();
+        String call = yaml.has("call") ? yaml.text("call") : FaultKinds.callOf(plan);
         Identity identity = new Identity(
                 yaml.texts("symptoms"),
                 faults(yaml, "faults"),
                 yaml.has("only-under") ? faults(yaml, "only-under") : null,
-                (yaml.has("any-cause") && yaml.truth("any-cause")) || !log.isEmpty());
-        Scenario reproduction = yaml.has("reproduction") ? ScenarioReader.readRecorded(yaml.map("reproduction")) : null;
+                (yaml.has("any-cause") && yaml.truth("any-cause")) || !log.isEmpty(),
+                call.equals(ANY_CALL) || faults(yaml, "faults").isEmpty() ? "" : call);
+        
         return new Known(name, yaml.text("reason"), identity, log, scenario, reproduction);
     }
 
@@ -121,6 +132,9 @@ public record KnownFindings(List<Known> entries) {
                         .map(KnownFindings::quoted)
                         .collect(Collectors.joining(", ", "symptoms: [", "]")),
                 "faults: " + finding.faults()));
+        if (!finding.call().isEmpty()) {
+            lines.add("call: " + quoted(finding.call()) + "   # '" + ANY_CALL + "' accepts it at every call");
+        }
         if (finding.faults().isEmpty() && !Identity.is(CrashKey.SPECIFIC, finding.key()) && !alwaysFails(finding)) {
             List<String> struck = finding.details().struck();
             // The finding may be accepted again under other faults.
@@ -178,6 +192,7 @@ public record KnownFindings(List<Known> entries) {
                         known.identity.covers(failure) && !failure.key().equals(CrashScan.UNREAD_KEY))
                 .max(Comparator.comparing(
                                 (Known known) -> known.identity.symptoms().contains(failure.key()))
+                        .thenComparing(known -> !known.identity.call().isEmpty())
                         .thenComparing(known -> known.identity.faults().size()));
     }
 }

@@ -198,12 +198,7 @@ public final class SearchRecord {
     }
 
     public List<String> knownLines() {
-        List<String> lines = new ArrayList<>();
-        known().forEach((name, times) -> {
-            lines.add("Known, in " + count(times, "episode") + ": " + reason(name) + " (" + name + ").");
-            Stream.ofNullable(covered().get(name)).forEach(counts -> lines.addAll(counts.lines()));
-        });
-        return lines;
+        return latestKnown().lines(this::reason);
     }
 
     String reason(String name) {
@@ -248,7 +243,11 @@ public final class SearchRecord {
 
     /** Returns lines on the faults that were ever listed and are still untested; none if there is no such fault. */
     public List<String> neverRan() {
-        return FaultText.neverRan(listedFaults, situations.keySet());
+        return FaultText.neverRan(listedFaults, situations.keySet(), onlySweeps());
+    }
+
+    boolean onlySweeps() {
+        return scopes.stream().anyMatch(Entry.Scope::needsCrashPoint);
     }
 
     public Map<String, StrategyTotals.Totals> strategies() {

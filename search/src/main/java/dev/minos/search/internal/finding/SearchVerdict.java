@@ -89,7 +89,7 @@ final class SearchVerdict {
             return passedWithFaults + " of " + count(withFaults, "episode") + " with faults" + others
                     + "; a third of them must pass";
         }
-        boolean onlySweeps = search.scopes.stream().anyMatch(Entry.Scope::needsCrashPoint);
+        boolean onlySweeps = search.onlySweeps();
         if (search.steps().struck() == 0 && onlySweeps) {
             return "no fault struck at a step by which the store changes the files of its data directory";
         }

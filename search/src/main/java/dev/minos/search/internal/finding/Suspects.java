@@ -53,10 +53,10 @@ public final class Suspects {
     public void warn(long number, RunResult result, Consumer<String> told) {
         Stream<String> ofModes = result.modes().stream()
                 .flatMap(mode -> mode.details().getOrDefault(Judge.WARNINGS, List.of()).stream());
-        Stream<String> ofFiles = result.observations().reasons().stream()
-                .filter(reason -> reason.kind() == Clause.Kind.OUTSIDE_FILES)
+        Stream<String> ofNodes = result.observations().reasons().stream()
+                .filter(reason -> reason.kind() == Clause.Kind.OUTSIDE_FILES || reason.kind() == Clause.Kind.PROCESS_DIED)
                 .map(Clause::sentence);
-        for (String warning : Stream.concat(ofModes, ofFiles).toList()) {
+        for (String warning : Stream.concat(ofModes, ofNodes).toList()) {
             if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {
                 told.accept("warning  episode " + number + ": " + AnomalyText.plain(warning));
             }

@@ -10,15 +10,20 @@ import java.util.Optional;
  * @param groups the findings of this invocation so far
  * @param known the entries whose log text the episode has
  * @param faults the kinds of fault in the episode
+ * @param call the disk call that it aimed at; empty unless it was a trial of the sweep
  */
-public record Triage(List<FindingGroup> groups, KnownFindings known, List<String> faults) {
+public record Triage(List<FindingGroup> groups, KnownFindings known, List<String> faults, String call) {
     /** Many kinds of fault can trigger one bug, for example by causing an election. */
     private static final int MAX_OF_A_SYMPTOM = 3;
 
     private static final int MAX_NEW = 50;
 
+    Identity.Failure failure(FailureKind kind) {
+        return new Identity.Failure(kind.key(), kind.releasedKeys(), faults, faults, false, call);
+    }
+
     Optional<KnownFindings.Known> entryOf(FailureKind kind) {
-        return known.covering(Identity.Failure.of(kind, faults));
+        return known.covering(failure(kind));
     }
 
     public boolean isNew(FailureKind kind) {
@@ -35,7 +40,7 @@ public record Triage(List<FindingGroup> groups, KnownFindings known, List<String
             return candidates.stream().findFirst();
         }
         return candidates.stream()
-                .filter(group -> group.finding().identity().covers(Identity.Failure.of(kind, faults)))
+                .filter(group -> group.finding().identity().covers(failure(kind)))
                 .findFirst()
                 .or(() -> beyondLimits(kind, candidates));
     }
@@ -45,8 +50,9 @@ public record Triage(List<FindingGroup> groups, KnownFindings known, List<String
         List<FindingGroup> alike = fresh.stream()
                 .filter(group -> group.finding().key().equals(kind.key()))
                 .toList();
-        boolean narrows =
-                alike.stream().anyMatch(group -> group.finding().failure().mayNeedOnly(faults));
+        boolean narrows = alike.stream()
+                .map(group -> group.finding().failure())
+                .anyMatch(other -> other.mayNeedOnly(faults) && (call.isEmpty() || call.equals(other.call())));
         boolean hasRoom = narrows || (alike.size() < MAX_OF_A_SYMPTOM && fresh.size() < MAX_NEW);
         return hasRoom ? Optional.empty() : Optional.of((alike.isEmpty() ? fresh : alike).get(0));
     }

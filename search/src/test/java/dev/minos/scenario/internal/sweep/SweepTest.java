@@ -33,6 +33,7 @@ final class SweepTest {
 
     private static final ClusterSettings ONE = new ClusterSettings(1, Map.of(), Set.of(Need.DISK));
     private static final ClusterSettings THREE = new ClusterSettings(3, Map.of(), Set.of(Need.DISK));
+    private static final Sweep.Part NAMED = new Sweep.Part(1, 1, "v1");
     private static final String LOG = "fsync log following write log in file 1";
     private static final String TABLE = "fsync N following write N in file ";
     private static final String READ = "read log following start in file 1 since restart";
@@ -44,6 +45,7 @@ final class SweepTest {
             call -> NthFile.parse(call).orElseThrow().step();
     private Conclusion ofTrials = Conclusion.EXPECTED;
     private int omittedSteps;
+    private long stepNanos = 1;
     private Map<String, Long> ofFlush = Map.of(LOG, 1L, TABLE + 1, 5L, TABLE + 2, 9L);
     private boolean flushFails;
 
@@ -93,8 +95,8 @@ final class SweepTest {
                     line,
                     line,
                     "healed",
-                    id,
-                    id,
+ id * stepNanos,
+ id * stepNanos,
                     List.of(),
                     List.of("n1"),
                     evidence,
@@ -165,9 +167,10 @@ final class SweepTest {
     @Test
     void aTourThatLacksAPhaseIsRecordedAgain() {
         flushFails = true;
-        Sweep second = sweep(Sweep.Part.WHOLE);
-        second.resume(List.of(run(sweep(Sweep.Part.WHOLE), 1)));
-        assertEquals(Optional.empty(), second.tour());
+        Sweep second = sweep(NAMED);
+        second.resume(List.of(run(sweep(NAMED), 1)));
+        flushFails = false;
+        assertEquals(List.of(), run(second, 1).tour().unrecorded());
     }
 
     @Test
@@ -192,31 +195,43 @@ final class SweepTest {
 
     @Test
     void onlyAnUnfinishedSweepOfTheSameBuildIsContinued() {
-        Sweep.Part named = new Sweep.Part(1, 1, "v1");
-        SweepRecord begun = run(sweep(named), 5);
+        SweepRecord begun = run(sweep(NAMED), 5);
         Sweep ofAnotherBuild = sweep(new Sweep.Part(1, 1, "v2"));
         ofAnotherBuild.resume(List.of(begun));
-        assertEquals(Optional.empty(), ofAnotherBuild.tour());
+        run(ofAnotherBuild, 99);
+        assertEquals(21, attempts.size());
+        attempts.subList(5, 21).clear();
 
-        Sweep second = sweep(named);
+        Sweep second = sweep(NAMED);
         second.resume(List.of(begun));
         SweepRecord ended = run(second, 99);
         assertEquals(16, attempts.size());
 
-        Sweep third = sweep(named);
+        Sweep third = sweep(NAMED);
         third.resume(List.of(ended));
         assertEquals(1, run(third, 99).tour().round());
         assertEquals(32, attempts.size());
     }
 
     @Test
-    void aStoreOfAnUnnamedBuildMayHaveChangedSoItsEarlierTrialsAreRepeatedLast() {
+    void aStoreOfAnUnnamedBuildMayHaveChangedSoNoEarlierTrialCounts() {
         Sweep second = sweep(Sweep.Part.WHOLE);
         second.resume(List.of(run(sweep(Sweep.Part.WHOLE), 5)));
-        assertEquals(16, run(second, 11).counts().testedTrials());
-        run(second, 99);
+        attempts.clear();
+        assertEquals(1, run(second, 1).tour().round());
+        assertEquals("calls 1/4  trials 1/16", second.progress());
+    }
+
+    @Test
+    void aContinuedSweepRecordsItsTourAgainAndSaysHowLongThatWas() {
+        Sweep second = sweep(NAMED);
+        second.resume(List.of(run(sweep(NAMED), 5)));
+        ofFlush = Map.of(LOG, 1L, TABLE + 1, 5L, TABLE + 2, 9L, TABLE + 3, 12L);
+        stepNanos = 500_000_000;
+        SweepRecord ended = run(second, 99);
+        assertEquals(new SweepRecord.Counts(5, 5, 21, 21, 0), ended.counts());
         assertEquals(21, attempts.size());
-        assertEquals(Set.copyOf(attempts.subList(0, 5)), Set.copyOf(attempts.subList(16, 21)));
+        assertTrue(ended.lines().get(1).startsWith("The calls were recorded in runs of up to 2"), ended.lines()::toString);
     }
 
     @Test
@@ -231,8 +246,8 @@ final class SweepTest {
 
     @Test
     void aTrialThatNoLongerStrikesIsNotRepeatedForever() {
-        Sweep second = sweep(Sweep.Part.WHOLE);
-        second.resume(List.of(run(sweep(Sweep.Part.WHOLE), 5)));
+        Sweep second = sweep(NAMED);
+        second.resume(List.of(run(sweep(NAMED), 5)));
         struckStep = call -> "another";
         run(second, 99);
         assertTrue(second.isExhausted());

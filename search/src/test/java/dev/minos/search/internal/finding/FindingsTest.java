@@ -1,5 +1,9 @@
 package dev.minos.search.internal.finding;
 
+import dev.minos.scenario.internal.generate.When;
+import dev.minos.fault.Fault;
+import dev.minos.fault.Trigger;
+import dev.minos.scenario.ScenarioYaml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -51,6 +55,8 @@ final class FindingsTest {
 
     private int episodes;
     private boolean isTuned;
+    private String step = "0s +1s kill n1";
+    private List<String> retried = List.of();
 
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {
@@ -112,7 +118,7 @@ final class FindingsTest {
                 new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
             EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
             new Findings(directory, withoutClusters(), KnownFindings.NONE, line -> {})
-                    .add(judged, new Triage(List.of(), KnownFindings.NONE, List.of()), Duration.ZERO, NO_TIME);
+                    .add(judged, new Triage(List.of(), KnownFindings.NONE, List.of(), ""), Duration.ZERO, NO_TIME);
 
             Path kept = Path.of(directory.kept(1) + "-2");
             List<FindingGroup> groups = directory.own().groups();
@@ -303,6 +309,61 @@ final class FindingsTest {
         assertEquals(Conclusion.EXPECTED, search.conclusion());
     }
 
+    @Test
+    void aFindingOfTheSweepIsKnownOnlyAtItsCall(@TempDir Path out) throws Exception {
+        step = aimedAt("write log following start in file 1");
+        Path run = search(out, "", List.of(KIND), "kill").findings().get(0).run();
+        String entry = Files.readString(run.resolve("known.yaml")).replace("\"\"", "reported");
+        assertTrue(entry.contains("call: \"write log following start\""), entry);
+        String released = "old:\n  reason: reported\n  symptoms: [consistent/order]\n  faults: [kill]\n  reproduction:\n"
+                + ScenarioYaml.text(violated(run).scenario()).indent(4);
+
+        step = aimedAt("write log following start in file 2");
+        assertTrue(isKnown(out, entry, KIND, "kill"));
+        assertTrue(isKnown(out, released, KIND, "kill"));
+
+        step = aimedAt("fsync table following write table in file 1");
+        assertFalse(isKnown(out, entry, KIND, "kill"));
+        assertFalse(isKnown(out, released, KIND, "kill"));
+        assertTrue(isKnown(out, released + "  call: any\n", KIND, "kill"));
+        assertTrue(isKnown(out, KNOWN, KIND, "kill"));
+    }
+
+    private static String aimedAt(String call) {
+        return When.then(0)
+                .on(Trigger.Event.FILE, call, 0, 1000)
+                .inject(Fault.parse("kill n1"), 1)
+                .line();
+    }
+
+    @Test
+    void theResultSaysHowLittleAnEntryMatchedBy(@TempDir Path out) throws Exception {
+        String lines = search(out.resolve("a"), KNOWN, List.of(KIND), "kill").knownLines().toString();
+        assertTrue(lines.contains("only by a generic symptom") && lines.contains("No scenario of its own"), lines);
+
+        retried = List.of("old");
+        lines = search(out.resolve("b"), accepting("crashed/nil", ""), List.of(crash("crashed/nil")), "kill")
+                .knownLines()
+                .toString();
+        assertTrue(!lines.contains("generic") && lines.contains("Its own scenario still fails."), lines);
+
+        SearchRecord fixed = new SearchRecord();
+        EpisodeResult passed = judged(result(out, Conclusion.EXPECTED, Cause.NONE));
+        FinishedEpisode finished = FinishedEpisode.read(passed, 0);
+        fixed.add(Entry.of(passed.entry(StoreProfile.UNKNOWN, finished, null, List.of(), retried, null)), out);
+        for (Journal journal : Journal.in(out.resolve("a/search-store"))) {
+            journal.read(entry -> fixed.add(entry, out));
+        }
+        assertTrue(fixed.knownLines().toString().contains("Its own scenario passed"), fixed.knownLines()::toString);
+    }
+
+    @Test
+    void aReleasedEntryWithGeneratedNamesMatchesInAnyBuild(@TempDir Path out) throws Exception {
+        String entry = accepting("crashed/nil in Store.lambda$serve$0 < +0x1f", "");
+        assertTrue(isKnown(out, entry, crash("crashed/nil in Store.lambda$serve < ?"), "kill"));
+        assertFalse(isKnown(out, entry, crash("crashed/nil in Store.lambda$load < ?"), "kill"));
+    }
+
     private static FailureKind crash(String key) {
         return new FailureKind(FailureKind.Category.EXIT, key, key, null, List.of("exit/1"), List.of("\tat <init>"));
     }
@@ -442,10 +503,10 @@ final class FindingsTest {
         List<String> faults = List.of(kinds.split(" "));
         EpisodeResult judged = new EpisodeResult(
                 PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms, List.of());
-        Triage triage = new Triage(directory.own().groups(), known.loggedIn(run.directory()), faults);
+        Triage triage = new Triage(directory.own().groups(), known.loggedIn(run.directory()), faults, FaultKinds.callOf(run.scenario().plan().lines()));
         List<Findings.Found> found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
         directory.add(Entry.of(
-                judged.entry(StoreProfile.UNKNOWN, FinishedEpisode.read(judged, 0), null, found, List.of(), null)));
+                judged.entry(StoreProfile.UNKNOWN, FinishedEpisode.read(judged, 0), null, found, retried, null)));
         return found.get(0);
     }
 
@@ -494,9 +555,9 @@ final class FindingsTest {
                 nodes: 1
                 workload: {keys: 1, value-size: %s, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
                 time: 2s
-                plan: [0s +1s kill n1]
+                plan: ['%s']
                 expect: {consistent: linearizable}
-                """.formatted(valueSize));
+                """.formatted(valueSize, step));
         return new RunResult(
                 isTuned ? scenario.withNodeOption("snapshot-every", "10") : scenario,
                 run,

@@ -76,11 +76,14 @@ final class ReplicationCoverageTest {
                 List.of(
                         "These faults never ran to a verdict: unsync-drop, disk-error.",
                         "The search has not got to the disk faults; run it again to continue it, or run it with --crash-points."),
-                FaultText.neverRan(listed, List.of("kill during election", "slow-fsync")));
+                FaultText.neverRan(listed, List.of("kill during election", "slow-fsync"), false));
         assertEquals(
                 List.of("These faults never ran to a verdict: disk-error."),
-                FaultText.neverRan(listed, List.of("kill", "slow-fsync", "unsync-drop")));
-        assertEquals(NONE, FaultText.neverRan(List.of("kill"), List.of("kill")));
+                FaultText.neverRan(listed, List.of("kill", "slow-fsync", "unsync-drop"), false));
+        assertEquals(NONE, FaultText.neverRan(List.of("kill"), List.of("kill"), false));
+        assertEquals(
+                List.of("These faults never ran to a verdict: disk-error."),
+                FaultText.neverRan(List.of("disk-error"), NONE, true));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StrategyTotalsTest {
     private static Entry episode(String strategy, String conclusion, long millis, String... findings) {
         List<String> none = List.of();
-        Entry.Results results = new Entry.Results(List.of(), "", none, none, List.of(findings), List.of());
+        Entry.Results results = new Entry.Results(List.of(), "", none, none, List.of(findings), List.of(), none);
         String finding = findings.length == 0 ? "" : findings[0];
         return Entry.of(new Entry.Episode(
                 1,
