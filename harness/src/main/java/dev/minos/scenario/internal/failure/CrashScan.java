@@ -155,13 +155,11 @@ public final class CrashScan {
             long size = log(node).size();
             // These events are complete only for the lines that had been written before.
             List<ProcessEvent> soFar = events.apply(node);
-            lines.scan(
-                    log(node),
-                    line -> {
-                        deaths.read(node, line);
-                        return rules.isCrash(line.text(), Set.of(), Set.of())
-                                && isUnexcused(node, line, line.endByte() <= size ? soFar : events.apply(node));
-                    });
+            lines.scan(log(node), line -> {
+                deaths.read(node, line);
+                return rules.isCrash(line.text(), Set.of(), Set.of())
+                        && isUnexcused(node, line, line.endByte() <= size ? soFar : events.apply(node));
+            });
             List<ProcessEvent> all = events.apply(node);
             List<List<LogLine>> processes = List.copyOf(byProcess(lines.kept(), all));
             processes.forEach(process -> addOccurrences(ProcessCrashes.of(process, rules), lines, all, byKey));

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.failure;
 
-import java.util.Comparator;
 import dev.minos.scenario.internal.status.LogTemplates;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +23,8 @@ final class ErlangReports {
             " exception (error|exit|throw): |\\*\\* Reason for termination = | terminating\\. Reason: | with exit value: \\S");
 
     /** These show a mistake in a program, and not a missing peer. */
-    private static final Pattern MISTAKE = Pattern.compile("bad(match|arg|arith|key|map)|no match|clause|undef|Error\\)");
+    private static final Pattern MISTAKE =
+            Pattern.compile("bad(match|arg|arith|key|map)|no match|clause|undef|Error\\)");
 
     private final Map<String, String> clauses = new LinkedHashMap<>();
     private final Map<String, Integer> awaited = new HashMap<>();
@@ -34,7 +35,8 @@ final class ErlangReports {
         if (REASON_FOLLOWS.matcher(text).find()) {
             awaited.put(node, line.number() + 1);
         } else if (line.isResumable()
-                && (awaited.getOrDefault(node, 0) == line.number() || REASON.matcher(text).find())
+                && (awaited.getOrDefault(node, 0) == line.number()
+                        || REASON.matcher(text).find())
                 && clauses.size() < MOST) {
             String reason = LogTemplates.printable(line.plain().strip(), SHOWN);
             clauses.putIfAbsent(ReleasedKeys.masked(reason), "line " + line.number() + " of " + node + ": " + reason);

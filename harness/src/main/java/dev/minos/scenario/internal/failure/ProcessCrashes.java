@@ -80,7 +80,8 @@ record ProcessCrashes(List<LogLine> lines, CrashReader reader) {
         List<String> trace = new ArrayList<>();
         int from = Math.max(0, report.from() - LINES_BEFORE);
         if (!report.before().isEmpty()) {
-            List<String> earlier = lines.subList(0, report.to()).stream().map(LogLine::plain).toList();
+            List<String> earlier =
+                    lines.subList(0, report.to()).stream().map(LogLine::plain).toList();
             from = Math.min(from, earlier.lastIndexOf(report.before().get(0)));
         }
         for (LogLine line : lines.subList(from, report.to())) {

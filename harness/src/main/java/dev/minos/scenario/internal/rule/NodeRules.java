@@ -63,7 +63,8 @@ final class NodeRules {
         String died = all.stream()
                 .limit(MOST_EXCUSES)
                 .collect(Collectors.joining("; ", "an Erlang process died, which may be a bug (", rest));
-        return Notes.of(Effect.FACT.of(Clause.Kind.PROCESS_DIED.saying(died))).and(Notes.remark("Not judged: " + died + "."));
+        return Notes.of(Effect.FACT.of(Clause.Kind.PROCESS_DIED.saying(died)))
+                .and(Notes.remark("Not judged: " + died + "."));
     }
 
     private static String times(int count) {

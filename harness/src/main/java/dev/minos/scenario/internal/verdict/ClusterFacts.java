@@ -35,7 +35,12 @@ public record ClusterFacts(
      * @param areWatched false for an external cluster
      */
     public record Crashes(
-            List<Note> found, List<Note> doubtful, List<String> exited, List<String> excused, List<String> processDeaths, boolean areWatched) {}
+            List<Note> found,
+            List<Note> doubtful,
+            List<String> exited,
+            List<String> excused,
+            List<String> processDeaths,
+            boolean areWatched) {}
 
     /** Of a cluster that never served. */
     static ClusterFacts none() {

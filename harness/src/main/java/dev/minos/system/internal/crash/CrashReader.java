@@ -1,14 +1,14 @@
 package dev.minos.system.internal.crash;
 
-import java.util.stream.Stream;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes crash reports from the log and the exit of one process. Immutable.
@@ -61,6 +61,7 @@ public final class CrashReader {
         }
         List<String> before = lines(passage.leadingTo(index, endOfLogged()));
         boolean isUnrelated = signal.filter(Signal::isAccident).isPresent()
+                && !trace.isForeign()
                 && before.stream().noneMatch(Passage::isFatal);
         return isUnrelated ? report : report.withBefore(before);
     }
@@ -83,7 +84,13 @@ public final class CrashReader {
                 last -> logged.set(
                         logged.size() - 1,
                         new CrashReport(
-                                "", last.before(), last.headline(), last.after(), last.frames(), last.from(), report.to())),
+                                "",
+                                last.before(),
+                                last.headline(),
+                                last.after(),
+                                last.frames(),
+                                last.from(),
+                                report.to())),
                 () -> logged.add(report));
         return report.to();
     }
@@ -148,7 +155,7 @@ public final class CrashReader {
     /** An accident has nothing to do with words that do not name its signal. */
     private static boolean fits(int code, CrashReport report) {
         Optional<Signal> signal = Signal.ofExit(code).filter(Signal::isAccident);
-        return signal.isEmpty() || signal.equals(Signal.namedIn(report.headline()));
+        return signal.isEmpty() || signal.equals(Signal.namedIn(report.message()));
     }
 
     private CrashReport unannounced(int code) {
@@ -170,7 +177,10 @@ public final class CrashReader {
                 exit,
                 hasTrace ? trace.before() : further,
                 trace.headline() + (trace.headline().isEmpty() || said.isEmpty() ? "" : " | ") + said,
-                hasTrace ? Stream.concat(trace.after().stream(), further.stream()).toList() : List.of(),
+                hasTrace
+                        ? Stream.concat(trace.after().stream(), further.stream())
+                                .toList()
+                        : List.of(),
                 trace.frames(),
                 words.stream().reduce(trace.from(), Math::min),
                 log.size());
@@ -207,8 +217,10 @@ public final class CrashReader {
         }
         for (int i = frame - 1; i >= first; i--) {
             String line = log.get(i);
-            if (!line.isBlank() && !StackTrace.isIndented(line) && !StackTrace.HEADING.matcher(line).find()) {
-                return i;
+            if (!line.isBlank()
+                    && !StackTrace.isIndented(line)
+                    && !StackTrace.HEADING.matcher(line).find()) {
+                return TraceFormat.frameAt(table, log, i).isPresent() ? frame : i;
             }
         }
         return frame;

@@ -22,6 +22,7 @@ final class Passage {
     private static final Pattern FRAME =
             Pattern.compile("\\b0x\\p{XDigit}{3}|(^|\\s)#\\d+ |[<(]unknown[)>]|\\?\\?|^\\d+: ");
 
+    private static final int LONGEST_FAREWELL = 160;
     private static final Pattern FAREWELL =
             Pattern.compile("(?i)abort|exit|shut|terminat(ed|ing)|stop|bye|crash|report|trace|stack|:$");
 
@@ -46,7 +47,7 @@ final class Passage {
     /** Whether the line is more than a frame, a signal, a heading or a farewell. */
     static boolean givesReason(String line) {
         return !FRAME.matcher(line).find()
-                && !FAREWELL.matcher(line).find()
+                && (line.length() > LONGEST_FAREWELL || !FAREWELL.matcher(line).find())
                 && Signal.namedIn(line).isEmpty();
     }
 
@@ -62,13 +63,19 @@ final class Passage {
         return read(first, end, new ArrayList<>());
     }
 
+    /**
+     * A line is adjacent if the next one was taken, or if it is the last. Indented lines and plain ones, which have neither a
+     * time nor a low level, wait in {@code between} and are taken together with the line above them.
+     */
     private List<Integer> read(int first, int end, List<Integer> taken) {
         List<Integer> between = new ArrayList<>();
         Set<String> passed = new HashSet<>();
         boolean hasReason = taken.stream().map(log::get).anyMatch(Passage::givesReason);
         boolean isAdjacent = true;
-        boolean precedesFrame = false;
-        for (int i = end - 1; i >= first && passed.size() <= REACH && end - i - taken.size() < CrashReader.MOST_LINES; i--) {
+        boolean precedesFrame = !taken.isEmpty() && log.get(end).endsWith(")");
+        for (int i = end - 1;
+                i >= first && passed.size() <= REACH && end - i - taken.size() < CrashReader.MOST_LINES;
+                i--) {
             String line = log.get(i);
             if (line.isBlank() || line.startsWith(ProcessGroup.NOTE)) {
                 continue;
@@ -92,8 +99,11 @@ final class Passage {
                     || ((isOfTrace || LastWords.isError(line))
                             && !LastWords.isAboutPeers(line)
                             && !passed.contains(masked(i)));
-            isAdjacent = !LastWords.isRoutine(line)
-                    && ((isAdjacent && isOfTrace) || ((isWanted || isTelling) && !isRepeated(i)));
+            boolean isWarning =
+                    isAdjacent && !taken.isEmpty() && line.contains("WARN") && !(hasReason && LastWords.hasTime(line));
+            isAdjacent = LastWords.isRoutine(line)
+                    ? isWarning && !isRepeated(i)
+                    : ((isAdjacent && isOfTrace) || ((isWanted || isTelling) && !isRepeated(i)));
             if (isAdjacent) {
                 taken.addAll(between);
                 taken.add(i);
@@ -113,7 +123,8 @@ final class Passage {
     }
 
     private boolean isRepeated(int index) {
-        return IntStream.range(Math.max(0, index - 2 * REACH), index).anyMatch(i -> masked(i).equals(masked(index)));
+        return IntStream.range(Math.max(0, index - 2 * REACH), index)
+                .anyMatch(i -> masked(i).equals(masked(index)));
     }
 
     private String masked(int index) {

@@ -1,11 +1,11 @@
 package dev.minos.system.internal.crash;
 
 import dev.minos.fault.internal.process.ProcessGroup;
-import java.util.Set;
 import dev.minos.system.internal.crash.TraceFormat.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,16 +39,17 @@ final class StackTrace {
                     + "| crashed by signal: |# ==> |Guru Meditation: |Failing assertion: |^SIG[A-Z]+: ");
 
     /** A report of a race or of leaks has several stacks too. */
-    private static final Pattern CAUSE =
-            Pattern.compile("^Caused by: |^\\s+\\[cause]: |^ ---> |^\\S+:\\d+:in [`'].*': "
+    private static final Pattern CAUSE = Pattern.compile(
+            "^Caused by: |^\\s+\\[cause]: |^ ---> |^\\S+:\\d+:in [`'].*': "
                     + "|^\\s*Previous (atomic )?(read|write) (of size|at) |^  Mutex \\w+ acquired here|^(Direct|Indirect) leak of ");
 
     private static final Pattern CHAIN = Pattern.compile("^(The above exception was|During handling of the above)");
-    private static final Pattern FILLER = Pattern.compile("^(Backtrace:|addr2line: |created by |note: |}$|Goroutine \\d.* created at:|SUMMARY: )");
+    private static final Pattern FILLER =
+            Pattern.compile("^(Backtrace:|addr2line: |created by |note: |}$|Goroutine \\d.* created at:|SUMMARY: )");
 
     /** Rust, UndefinedBehaviorSanitizer and glibc name the place in the first line. */
-    private static final Pattern PLACE =
-            Pattern.compile("(?: panicked at (?:'.*', )?|^(?=\\S+: runtime error: ))(?:/\\S*/)?(\\S+:\\d+):\\d+|:\\d+: (.+): Assertion `");
+    private static final Pattern PLACE = Pattern.compile(
+            "(?: panicked at (?:'.*', )?|^(?=\\S+: runtime error: ))(?:/\\S*/)?(\\S+:\\d+):\\d+|:\\d+: (.+): Assertion `");
 
     private final List<String> log;
     private final int from;
@@ -176,7 +177,8 @@ final class StackTrace {
         if (format == null || format.announces(first) || (isAnnounced && format.isOfHandler())) {
             return false;
         }
-        boolean continuesChain = log.subList(Math.max(0, from - 2), from).stream().anyMatch(CHAIN.asPredicate());
+        boolean continuesChain =
+                log.subList(Math.max(0, from - 2), from).stream().anyMatch(CHAIN.asPredicate());
         boolean hasException = log.subList(from, messageEnd).stream().anyMatch(line -> line.contains(TRACEBACK))
                 || CAUSE.matcher(first).find()
                 || (EXCEPTION.matcher(first).find() && !BARE.matcher(first).matches());
@@ -194,7 +196,8 @@ final class StackTrace {
         } else if (isForeign && !frames.isEmpty() && !places.isEmpty()) {
             frames.add(places);
         }
-        String headline = String.join(" | ", messages.stream().map(String::strip).toList());
+        String headline =
+                String.join(" | ", messages.stream().map(String::strip).toList());
         // A handler's advice and statistics say nothing more once the place and the reason are known.
         boolean isExplained = format != null
                 && !frames.isEmpty()

@@ -1,10 +1,10 @@
 package dev.minos.system.internal.crash;
 
-import java.util.Set;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -121,7 +121,9 @@ public enum TraceFormat {
     record Frame(TraceFormat format, String name, String line, String origin, boolean isOwn) {}
 
     public static List<Pattern> crashLines() {
-        return Arrays.stream(values()).flatMap(format -> format.crashLines.stream()).toList();
+        return Arrays.stream(values())
+                .flatMap(format -> format.crashLines.stream())
+                .toList();
     }
 
     boolean announces(String line) {

@@ -126,7 +126,7 @@ final class CrashScanTest {
                 assertEquals(
                         List.of(
                                 "the log of n1 reports a crash, line 5: 50% | panic: né | no panic: yes",
-                                "the log of n1 reports a crash, line 7: level=error"),
+                                "the log of n1 reports a crash, line 7: no panic: yes | level=error"),
                         scan.crashes(List.of("n1")).values().stream()
                                 .map(Note::clause)
                                 .map(Clause::sentence)

@@ -252,7 +252,9 @@ final class RealCrashesTest {
     void bothSidesOfARaceIdentifyIt() throws IOException {
         String deep = Output.of("go-race/replay")
                 .log
-                .replace("  main.replay()", "  main.a()\n   a.go:1\n  main.b()\n   a.go:1\n  main.c()\n   a.go:1\n  main.d()");
+                .replace(
+                        "  main.replay()",
+                        "  main.a()\n   a.go:1\n  main.b()\n   a.go:1\n  main.c()\n   a.go:1\n  main.d()");
         assertNotEquals(only(new Output(deep, 0)), only(new Output(deep.replace("elect", "vote"), 0)));
     }
 

@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.rule;
 
-import dev.minos.scenario.Clause;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Check;
+import dev.minos.scenario.Clause;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -55,8 +55,7 @@ final class RunRulesTest {
         assertFalse(run.judged().has(Effect.STORE_FAILED));
         assertTrue(run.judged().observations().remark().contains("badmatch"));
         assertEquals(
-                Clause.Kind.PROCESS_DIED,
-                run.judged().with(Effect.FACT).get(0).kind());
+                Clause.Kind.PROCESS_DIED, run.judged().with(Effect.FACT).get(0).kind());
     }
 
     @Test

@@ -122,6 +122,7 @@ final class CrashReaderTest {
                 "12:00:01 ERROR REASON;SHUTDOWN12:00:03 ERROR cannot close the listener",
                 "12:00:01 ERROR timeout, REASON;12:00:03 ERROR Aborting",
                 "12:00:01,123 - store - CRITICAL - REASON;12:00:03 ERROR cannot close the listener",
+                "12:00:01 WARN REASON;12:00:03 ERROR Aborting",
                 "REASON;Error;    at die (store.js:1:2)",
                 "panic: cannot start;REASON;;goroutine 1 [running]:;main.main();\t/a/store.go:1 +0x1",
                 "thread 'main' panicked at main.rs:1:2:;cannot start;;Caused by:;    REASON;note: run with a backtrace",

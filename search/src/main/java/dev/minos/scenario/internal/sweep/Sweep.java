@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.sweep;
 
-import java.time.Duration;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
@@ -23,6 +22,7 @@ import dev.minos.scenario.internal.strategy.CrashPoints;
 import dev.minos.scenario.internal.sweep.SweepRecord.Attempt;
 import dev.minos.scenario.internal.sweep.SweepRecord.Result;
 import dev.minos.scenario.internal.sweep.SweepRecord.Trial;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -76,7 +76,7 @@ public final class Sweep implements Strategy {
 
     private final String setup;
     private @Nullable SweepRecord record;
-    
+
     /** The sweep that this one continues, once it has recorded its own tour. */
     private @Nullable SweepRecord continued;
 
@@ -149,7 +149,9 @@ public final class Sweep implements Strategy {
                     round = latest.tour().round() + 1;
                     List<Trial> own = latest.trials().filter(part::has).toList();
                     boolean isCurrent = !part.build.isEmpty()
-                            || (part.shards > 1 && own.stream().allMatch(trial -> latest.of(trial).isEmpty()));
+                            || (part.shards > 1
+                                    && own.stream()
+                                            .allMatch(trial -> latest.of(trial).isEmpty()));
                     // Alone, a tour that lacks a phase cannot pass, and the user may have removed the cause.
                     boolean canPass =
                             !rules.isAlone() || latest.tour().unrecorded().isEmpty();

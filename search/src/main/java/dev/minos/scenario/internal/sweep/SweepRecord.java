@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.sweep;
 
-import java.time.Duration;
 import dev.minos.report.internal.html.Formats;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -170,7 +170,8 @@ public final class SweepRecord {
                 .forEach(phase -> lines.add("Not tested: the calls of '" + phase + "', which could not be recorded."));
         idle.forEach(phase -> lines.add("Not tested: '" + phase.text() + "', of which no disk call was seen."));
         if (millis > 0) {
-            lines.add("The calls were recorded in runs of up to " + Formats.duration(Duration.ofMillis(millis).toNanos())
+            lines.add("The calls were recorded in runs of up to "
+                    + Formats.duration(Duration.ofMillis(millis).toNanos())
                     + ", so they lack any work that the store does more rarely.");
         }
         return lines;

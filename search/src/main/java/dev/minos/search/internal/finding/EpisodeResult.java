@@ -161,7 +161,8 @@ public record EpisodeResult(
                                 .toList(),
                         covered,
                         names.stream()
-                                .filter(name -> covered.stream().anyMatch(one -> one.entry().equals(name)))
+                                .filter(name -> covered.stream()
+                                        .anyMatch(one -> one.entry().equals(name)))
                                 .toList()),
                 episode.strategy(),
                 finished.situations());

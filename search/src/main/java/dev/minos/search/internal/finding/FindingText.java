@@ -58,7 +58,8 @@ public final class FindingText {
     static String needs(Entry.Finding finding) {
         return finding.faults().isEmpty()
                 ? "no fault"
-                : (finding.minimal() ? "" : "at most ") + String.join(", ", finding.faults())
+                : (finding.minimal() ? "" : "at most ")
+                        + String.join(", ", finding.faults())
                         + (finding.call().isEmpty() ? "" : ", at the call '" + finding.call() + "'");
     }
 

@@ -32,7 +32,13 @@ record Identity(
      * @param minimal whether shrinking has shown that it needs all of these
      * @param call the disk call that its episode aimed at; empty unless that was a trial of the sweep
      */
-    record Failure(String key, List<String> releasedKeys, List<String> struck, List<String> needed, boolean minimal, String call) {
+    record Failure(
+            String key,
+            List<String> releasedKeys,
+            List<String> struck,
+            List<String> needed,
+            boolean minimal,
+            String call) {
         Failure {
             key = CrashKey.inAnyBuild(key);
         }

@@ -38,7 +38,9 @@ public record KnownFindings(List<Known> entries) {
             @Nullable Path scenario,
             @Nullable Scenario reproduction) {
         boolean isGenericFor(String key) {
-            return !identity.coversUnderAnyFault(key) && log.isEmpty() && identity.call().isEmpty();
+            return !identity.coversUnderAnyFault(key)
+                    && log.isEmpty()
+                    && identity.call().isEmpty();
         }
     }
 
@@ -54,8 +56,8 @@ public record KnownFindings(List<Known> entries) {
     }
 
     private static Known entry(String name, YamlMap yaml, Path file) {
-        yaml.allowing(
-                List.of("reason", "symptoms", "faults", "call", "only-under", "any-cause", "log", "scenario", "reproduction"));
+        yaml.allowing(List.of(
+                "reason", "symptoms", "faults", "call", "only-under", "any-cause", "log", "scenario", "reproduction"));
         if (name.isBlank() || yaml.text("reason").isBlank()) {
             throw yaml.mistake(
                     "reason", "A known finding needs a name and a reason, such as a link to its bug report.");
@@ -70,7 +72,8 @@ public record KnownFindings(List<Known> entries) {
         String log = yaml.has("log") ? yaml.text("log") : "";
         Scenario reproduction = yaml.has("reproduction") ? ScenarioReader.readRecorded(yaml.map("reproduction")) : null;
         // An entry of 0.6.0 has its call only in its scenario.
-        List<String> plan = reproduction == null ? List.of() : reproduction.plan().lines();
+        List<String> plan =
+                reproduction == null ? List.of() : reproduction.plan().lines();
         String call = yaml.has("call") ? yaml.text("call") : FaultKinds.callOf(plan);
         Identity identity = new Identity(
                 yaml.texts("symptoms"),
@@ -78,7 +81,7 @@ public record KnownFindings(List<Known> entries) {
                 yaml.has("only-under") ? faults(yaml, "only-under") : null,
                 (yaml.has("any-cause") && yaml.truth("any-cause")) || !log.isEmpty(),
                 call.equals(ANY_CALL) || faults(yaml, "faults").isEmpty() ? "" : call);
-        
+
         return new Known(name, yaml.text("reason"), identity, log, scenario, reproduction);
     }
 

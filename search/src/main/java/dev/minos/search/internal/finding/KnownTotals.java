@@ -1,13 +1,13 @@
 package dev.minos.search.internal.finding;
 
-import java.util.function.UnaryOperator;
-import java.util.List;
-import java.util.ArrayList;
 import dev.minos.report.internal.html.Formats;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -54,7 +54,8 @@ public final class Suspects {
         Stream<String> ofModes = result.modes().stream()
                 .flatMap(mode -> mode.details().getOrDefault(Judge.WARNINGS, List.of()).stream());
         Stream<String> ofNodes = result.observations().reasons().stream()
-                .filter(reason -> reason.kind() == Clause.Kind.OUTSIDE_FILES || reason.kind() == Clause.Kind.PROCESS_DIED)
+                .filter(reason ->
+                        reason.kind() == Clause.Kind.OUTSIDE_FILES || reason.kind() == Clause.Kind.PROCESS_DIED)
                 .map(Clause::sentence);
         for (String warning : Stream.concat(ofModes, ofNodes).toList()) {
             if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {

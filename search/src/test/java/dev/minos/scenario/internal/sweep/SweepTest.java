@@ -95,8 +95,8 @@ final class SweepTest {
                     line,
                     line,
                     "healed",
- id * stepNanos,
- id * stepNanos,
+                    id * stepNanos,
+                    id * stepNanos,
                     List.of(),
                     List.of("n1"),
                     evidence,
@@ -231,7 +231,8 @@ final class SweepTest {
         SweepRecord ended = run(second, 99);
         assertEquals(new SweepRecord.Counts(5, 5, 21, 21, 0), ended.counts());
         assertEquals(21, attempts.size());
-        assertTrue(ended.lines().get(1).startsWith("The calls were recorded in runs of up to 2"), ended.lines()::toString);
+        assertTrue(
+                ended.lines().get(1).startsWith("The calls were recorded in runs of up to 2"), ended.lines()::toString);
     }
 
     @Test

@@ -1,14 +1,12 @@
 package dev.minos.search.internal.finding;
 
-import dev.minos.scenario.internal.generate.When;
-import dev.minos.fault.Fault;
-import dev.minos.fault.Trigger;
-import dev.minos.scenario.ScenarioYaml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Fault;
+import dev.minos.fault.Trigger;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.LostWrites;
@@ -20,11 +18,13 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
+import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
@@ -315,8 +315,9 @@ final class FindingsTest {
         Path run = search(out, "", List.of(KIND), "kill").findings().get(0).run();
         String entry = Files.readString(run.resolve("known.yaml")).replace("\"\"", "reported");
         assertTrue(entry.contains("call: \"write log following start\""), entry);
-        String released = "old:\n  reason: reported\n  symptoms: [consistent/order]\n  faults: [kill]\n  reproduction:\n"
-                + ScenarioYaml.text(violated(run).scenario()).indent(4);
+        String released =
+                "old:\n  reason: reported\n  symptoms: [consistent/order]\n  faults: [kill]\n  reproduction:\n"
+                        + ScenarioYaml.text(violated(run).scenario()).indent(4);
 
         step = aimedAt("write log following start in file 2");
         assertTrue(isKnown(out, entry, KIND, "kill"));
@@ -338,7 +339,9 @@ final class FindingsTest {
 
     @Test
     void theResultSaysHowLittleAnEntryMatchedBy(@TempDir Path out) throws Exception {
-        String lines = search(out.resolve("a"), KNOWN, List.of(KIND), "kill").knownLines().toString();
+        String lines = search(out.resolve("a"), KNOWN, List.of(KIND), "kill")
+                .knownLines()
+                .toString();
         assertTrue(lines.contains("only by a generic symptom") && lines.contains("No scenario of its own"), lines);
 
         retried = List.of("old");
@@ -503,7 +506,11 @@ final class FindingsTest {
         List<String> faults = List.of(kinds.split(" "));
         EpisodeResult judged = new EpisodeResult(
                 PlannedEpisode.repeating(++episodes, run.scenario()), List.of(run), run, symptoms, List.of());
-        Triage triage = new Triage(directory.own().groups(), known.loggedIn(run.directory()), faults, FaultKinds.callOf(run.scenario().plan().lines()));
+        Triage triage = new Triage(
+                directory.own().groups(),
+                known.loggedIn(run.directory()),
+                faults,
+                FaultKinds.callOf(run.scenario().plan().lines()));
         List<Findings.Found> found = findings.add(judged, triage, Duration.ZERO, NO_TIME);
         directory.add(Entry.of(
                 judged.entry(StoreProfile.UNKNOWN, FinishedEpisode.read(judged, 0), null, found, retried, null)));
