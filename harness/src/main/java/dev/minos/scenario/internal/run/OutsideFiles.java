@@ -73,7 +73,8 @@ record OutsideFiles(String node, Path data, Path log, Instant since) {
         Path home = Objects.requireNonNull(disk.getParent());
         Set<Path> candidates = new TreeSet<>();
         pids.forEach(pid -> candidates.addAll(openForWriting(pid)));
-        List<Path> own = List.of(disk, LocalHosts.storeBeside(disk), home.resolve(log.getFileName()));
+        List<Path> own = List.of(
+                disk, home.resolve(LocalHosts.DISK), home.resolve(LocalHosts.CLOCK), home.resolve(log.getFileName()));
         for (Path child : entries(home, 1)) {
             if (!child.equals(home) && !own.contains(child)) {
                 candidates.addAll(entries(child, DEPTH));

@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /** This machine; with a network of packets each node has a loopback of its own. */
 public final class LocalHosts implements NodeHosts {
+    /** In a node's directory: where its simulated disk keeps the durable data. */
+    public static final String DISK = "disk";
+
+    /** In a node's directory: the file that sets its clock. */
+    public static final String CLOCK = "clock";
+
     private final Path directory;
     private final @Nullable NamespaceNetwork network;
     private final ProcessGuard guard;
@@ -57,7 +63,7 @@ public final class LocalHosts implements NodeHosts {
 
     @Override
     public FakeClock clock(String node) throws IOException {
-        return FakeClock.on(LocalClock.at(Files.createDirectories(home(node)).resolve("clock"), memory));
+        return FakeClock.on(LocalClock.at(Files.createDirectories(home(node)).resolve(CLOCK), memory));
     }
 
     @Override
@@ -67,13 +73,7 @@ public final class LocalHosts implements NodeHosts {
 
     @Override
     public Disk disk(String node, long seed) throws IOException {
-        Path data = home(node).resolve("data");
-        return VolatileDisk.over(data, storeBeside(data), seed);
-    }
-
-    /** Where the simulated disk that is mounted at this directory keeps its durable data. */
-    public static Path storeBeside(Path data) {
-        return data.resolveSibling("disk");
+        return VolatileDisk.over(home(node).resolve("data"), home(node).resolve(DISK), seed);
     }
 
     /** A socket that is made in the node's namespace stands there, whoever uses it. */

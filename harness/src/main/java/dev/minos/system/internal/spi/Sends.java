@@ -17,8 +17,11 @@ public final class Sends implements AutoCloseable {
     /** Stands between the causes in the field {@code resent} of a history. */
     public static final String SEPARATOR = "; ";
 
+    /** With this, every driver begins the error of a request that never left its client. */
+    private static final String NOT_SENT = "not sent";
+
     /** Marks the error of a withheld request, as {@link Reply#MISMATCH} marks a mismatch. Histories store it. */
-    private static final String WITHHELD = "not sent by Minos: ";
+    private static final String WITHHELD = NOT_SENT + " by Minos: ";
 
     private static final int LONGEST_CAUSE = 80;
     private static final ThreadLocal<Sends> CURRENT = new ThreadLocal<>();
@@ -55,7 +58,7 @@ public final class Sends implements AutoCloseable {
     /** A workload's change has ended. It was a further send if the operation's change before it did not succeed. */
     public static void changed(Reply reply) {
         Sends sends = CURRENT.get();
-        if (sends != null && !isWithheld(reply.outcome(), reply.error())) {
+        if (sends != null && !hasError(reply.outcome(), reply.error(), NOT_SENT)) {
             Reply earlier = sends.unsuccessful;
             if (earlier != null) {
                 again("'" + earlier.error() + "'", earlier.node());
@@ -76,7 +79,11 @@ public final class Sends implements AutoCloseable {
 
     /** A workload may have put its own words before the error. */
     public static boolean isWithheld(Outcome outcome, @Nullable String error) {
-        return outcome == Outcome.FAIL && error != null && error.contains(WITHHELD);
+        return hasError(outcome, error, WITHHELD);
+    }
+
+    private static boolean hasError(Outcome outcome, @Nullable String error, String mark) {
+        return outcome == Outcome.FAIL && error != null && error.contains(mark);
     }
 
     @Override

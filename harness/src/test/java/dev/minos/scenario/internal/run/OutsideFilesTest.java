@@ -28,6 +28,7 @@ final class OutsideFilesTest {
         Path data = Files.createDirectories(home.resolve("data"));
         Files.writeString(data.resolve("checkpoint"), KEYS);
         Files.writeString(home.resolve("node.log"), KEYS);
+        Files.writeString(home.resolve("clock"), "+0");
         Files.writeString(home.resolve("pid"), "nonce-4711 1.0-final-2");
         Files.setLastModifiedTime(Files.writeString(home.resolve("config"), "old"), FileTime.fromMillis(0));
         Files.writeString(Files.createDirectory(home.resolve("wal")).resolve("1"), KEYS);
