@@ -57,7 +57,7 @@ public final class CrashReader {
         Optional<Signal> signal = Signal.namedIn(log.get(index));
         boolean givesReason = !report.frames().isEmpty() || Passage.givesReason(log.get(index));
         if (signal.isEmpty() && report.isSpecific() && givesReason && !trace.isForeign()) {
-            return report;
+            return report.withBefore(lines(passage.errorsDirectlyBefore(index, endOfLogged())));
         }
         List<String> before = lines(passage.leadingTo(index, endOfLogged()));
         boolean isUnrelated = signal.filter(Signal::isAccident).isPresent()

@@ -25,9 +25,12 @@ final class LastWords {
     private static final Pattern SERVING = Pattern.compile("(?i)\\b(listen|serving|ready|started|starting|running)");
     private static final Pattern TIME = Pattern.compile("\\d:\\d\\d:\\d\\d|^\\{\"");
 
-    private static final Pattern PEERS = Pattern.compile(
-            "(?i)connect|ECONN|\\breach\\b|(is|are|host) unreachable|UNREACH\\b|timed? ?out|deadline|quorum|majority"
-                    + "|\\bpeers?\\b|\\bdial|no (leader|primary|route|answer|response)|\\bjoin|broken pipe|state transfer|\\bSST\\b");
+    private static final Pattern CONNECTIONS =
+            Pattern.compile("(?i)connect|ECONN|\\breach\\b|(is|are|host) unreachable|UNREACH\\b|timed? ?out|deadline"
+                    + "|\\bdial|no (leader|primary|route|answer|response)|broken pipe");
+
+    private static final Pattern MEMBERS =
+            Pattern.compile("(?i)quorum|majority|\\bpeers?\\b|\\bjoin|state transfer|\\bSST\\b");
 
     private LastWords() {}
 
@@ -44,7 +47,11 @@ final class LastWords {
     }
 
     static boolean isAboutPeers(String text) {
-        return PEERS.matcher(text).find();
+        return isAboutConnections(text) || MEMBERS.matcher(text).find();
+    }
+
+    static boolean isAboutConnections(String text) {
+        return CONNECTIONS.matcher(text).find();
     }
 
     /** The indexes of those lines, in order. Lines before {@code first} are left out. */

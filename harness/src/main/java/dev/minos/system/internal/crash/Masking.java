@@ -24,7 +24,7 @@ final class Masking {
 
     private static final Pattern PLACE = Pattern.compile(
             "\\b[\\w-]++\\.(c|cc|cpp|h|go|rs|py|rb|js|ts|pl|pm|lua|php|erl|exs?|ml|hs|zig|nim|cs|swift|tcl|sh)"
-                    + "(:|\\(|\"?[,:]? (on )?line )\\d+");
+                    + "(:|\\(|\"?[,:]? (on )?line |\"?[, ] ?\"?line\\w*\"?[=:] ?)\\d+");
 
     private Masking() {}
 

@@ -19,6 +19,9 @@ final class Passage {
     /** It reads past so many different lines that it does not take, such as those of a shutdown. */
     private static final int REACH = 50;
 
+    /** A line that seems to give the reason may be a farewell in unknown words. So many are taken if they are adjacent. */
+    private static final int REASONS = 3;
+
     private static final Pattern FRAME =
             Pattern.compile("\\b0x\\p{XDigit}{3}|(^|\\s)#\\d+ |[<(]unknown[)>]|\\?\\?|^\\d+: ");
 
@@ -58,6 +61,28 @@ final class Passage {
                 .toList();
     }
 
+    /** A program may log its reason, and then crash with a message that is always the same. Returns indexes in order. */
+    List<Integer> errorsDirectlyBefore(int index, int first) {
+        List<Integer> errors = new ArrayList<>();
+        String message = Masking.of(log.get(index).replaceFirst("^.*?: ", ""));
+        for (int i = index - 1; i >= first && errors.size() < REASONS; i--) {
+            String line = log.get(i);
+            if (line.isBlank()) {
+                continue;
+            }
+            boolean isError = LastWords.isError(line) && !LastWords.isRoutine(line) && !StackTrace.isIndented(line);
+            if (!isError || !addsReason(line) || isRepeated(i) || masked(i).contains(message)) {
+                break;
+            }
+            errors.add(0, i);
+        }
+        return errors;
+    }
+
+    private static boolean addsReason(String line) {
+        return givesReason(line) && !LastWords.isAboutConnections(line) && !line.startsWith(ProcessGroup.NOTE);
+    }
+
     /** The indexes of the lines with which this part of the log ends, in order. */
     List<Integer> closing(int first, int end) {
         return read(first, end, new ArrayList<>());
@@ -70,7 +95,7 @@ final class Passage {
     private List<Integer> read(int first, int end, List<Integer> taken) {
         List<Integer> between = new ArrayList<>();
         Set<String> passed = new HashSet<>();
-        boolean hasReason = taken.stream().map(log::get).anyMatch(Passage::givesReason);
+        long reasons = taken.stream().map(log::get).filter(Passage::givesReason).count();
         boolean isAdjacent = true;
         boolean precedesFrame = !taken.isEmpty() && log.get(end).endsWith(")");
         for (int i = end - 1;
@@ -91,23 +116,28 @@ final class Passage {
             if (!isOfTrace && !LastWords.isError(line) && READY.matcher(line).find()) {
                 break;
             }
+            boolean mayBeReason = reasons < REASONS
+                    && addsReason(line)
+                    && (LastWords.isError(line) || taken.stream().map(log::get).noneMatch(LastWords::isError));
             boolean isWanted = taken.isEmpty()
                     ? isAdjacent && !LastWords.isOrdinary(log, i)
-                    : !hasReason || (isAdjacent && isPlain);
+                    : reasons == 0 || (isAdjacent && (isPlain || mayBeReason));
             // Under faults, a node complains of its peers all the time.
             boolean isTelling = isFatal(line)
                     || ((isOfTrace || LastWords.isError(line))
                             && !LastWords.isAboutPeers(line)
                             && !passed.contains(masked(i)));
-            boolean isWarning =
-                    isAdjacent && !taken.isEmpty() && line.contains("WARN") && !(hasReason && LastWords.hasTime(line));
+            boolean isWarning = isAdjacent
+                    && !taken.isEmpty()
+                    && line.contains("WARN")
+                    && !(reasons > 0 && LastWords.hasTime(line));
             isAdjacent = LastWords.isRoutine(line)
                     ? isWarning && !isRepeated(i)
                     : ((isAdjacent && isOfTrace) || ((isWanted || isTelling) && !isRepeated(i)));
             if (isAdjacent) {
                 taken.addAll(between);
                 taken.add(i);
-                hasReason |= givesReason(line);
+                reasons += givesReason(line) ? 1 : 0;
             } else {
                 passed.add(masked(i));
             }

@@ -51,6 +51,12 @@ final class StackTrace {
     private static final Pattern PLACE = Pattern.compile(
             "(?: panicked at (?:'.*', )?|^(?=\\S+: runtime error: ))(?:/\\S*/)?(\\S+:\\d+):\\d+|:\\d+: (.+): Assertion `");
 
+    /** Frames without a place, and notes of frames that are left out. */
+    private static final Pattern OF_FRAMES = Pattern.compile("^[\\s|]*(at |\\.\\.\\. |\\[Previous line |[-+\\d ]*$)");
+
+    /** Python indents the source of a frame further than any message. An exception group has a bar before each line. */
+    private static final Pattern SOURCE = Pattern.compile("^( *\\| |(?! *\\|)) {4}");
+
     private final List<String> log;
     private final int from;
     private final Set<TraceFormat> table;
@@ -58,6 +64,9 @@ final class StackTrace {
 
     /** The frames of each exception of a chain, the innermost first. */
     private final List<List<Frame>> stacks = new ArrayList<>(List.of(new ArrayList<>()));
+
+    /** The indented lines amid the frames of an exception that are no frames, such as its fields or a suppressed one. */
+    private final List<String> details = new ArrayList<>();
 
     private @Nullable TraceFormat format;
     private boolean isInTraceback;
@@ -152,10 +161,24 @@ final class StackTrace {
             expectsTraceback = true;
             return true;
         }
+        if (isIndented(line) && isDetail(line)) {
+            details.add(line);
+        }
         return (format == TraceFormat.RUBY && isRubyMessage(index))
                 || (line.startsWith("note: ") && index - to < LEAD)
                 || ((format != null || index == to)
                         && (isIndented(line) || FILLER.matcher(line).find()));
+    }
+
+    private boolean isDetail(String line) {
+        boolean isOfException =
+                format == TraceFormat.JVM || format == TraceFormat.NODE_JS || format == TraceFormat.PYTHON;
+        String value = line.substring(line.indexOf(':') + 1).replaceAll("^[\\s']+|[\\s',]+$", "");
+        return isOfException
+                && !OF_FRAMES.matcher(line).find()
+                && !(isInTraceback && SOURCE.matcher(line).find())
+                && !value.matches("-?\\d*")
+                && messages.stream().noneMatch(message -> message.contains(value));
     }
 
     /** Ruby prints the source, suggestions and further lines of the message between its first two frames. */
@@ -188,7 +211,8 @@ final class StackTrace {
     CrashReport report() {
         boolean isForeign = isForeign();
         List<String> frames = new ArrayList<>();
-        stacks.forEach(stack -> frames.addAll(top(stack, isForeign ? stack.size() : TOP_FRAMES)));
+        stacks.forEach(
+                stack -> frames.addAll(top(withoutMisleadingHandler(stack), isForeign ? stack.size() : TOP_FRAMES)));
         Matcher place = PLACE.matcher(log.get(from));
         String places = Masking.places(log.get(from)).strip();
         if (frames.isEmpty() && place.find()) {
@@ -209,10 +233,14 @@ final class StackTrace {
     /** The lines after the first that the table does not explain. Without frames, the ordinary log ends them. */
     private List<String> unread() {
         List<String> lines = new ArrayList<>();
+        boolean isOneLine = TraceFormat.SANITIZER.announces(log.get(from))
+                && PLACE.matcher(log.get(from)).find();
         for (int i = from + 1; i < messageEnd; i++) {
             String line = log.get(i);
             boolean isLogged = LastWords.hasTime(line) || LastWords.isRoutine(line);
-            if (format == null && i >= to && (isLogged || log.get(to - 1).startsWith("note: "))) {
+            if (format == null
+                    && i >= to
+                    && (isLogged || isOneLine || log.get(to - 1).startsWith("note: "))) {
                 break;
             }
             if (!line.isBlank()
@@ -223,7 +251,19 @@ final class StackTrace {
                 lines.add(line);
             }
         }
+        lines.addAll(details);
         return lines;
+    }
+
+    /** A signal handler stands above a frame of the C library. Its name must not pass for that of the crashed function. */
+    private List<Frame> withoutMisleadingHandler(List<Frame> stack) {
+        List<Frame> below =
+                stack.stream().dropWhile(Frame::isOwn).filter(Frame::isOwn).toList();
+        boolean isNameless = format == TraceFormat.NATIVE
+                && Signal.namedIn(log.get(from)).isPresent()
+                && !below.isEmpty()
+                && below.get(0).name().startsWith("+0x");
+        return isNameless ? below : stack;
     }
 
     /** If a library may fill the top frames, its caller is added. */

@@ -78,7 +78,7 @@ public enum TraceFormat {
     private static final class Lines {
         static final String RACE = "WARNING: ThreadSanitizer: .*\\(pid=\\d+\\)";
         static final String GO_RACE = "WARNING: DATA RACE$";
-        static final String UNDEFINED_BEHAVIOR = "\\.(c|cc|cpp|cxx|h|hh|hpp):\\d+:\\d+: runtime error: ";
+        static final String UNDEFINED_BEHAVIOR = "(^[^\\s:]++|\\.(c|cc|cpp|cxx|h|hh|hpp)):\\d+:\\d+: runtime error: ";
     }
 
     /** These end at most a thread, so they explain no exit. */

@@ -126,6 +126,15 @@ final class CrashReaderTest {
                 "REASON;Error;    at die (store.js:1:2)",
                 "panic: cannot start;REASON;;goroutine 1 [running]:;main.main();\t/a/store.go:1 +0x1",
                 "thread 'main' panicked at main.rs:1:2:;cannot start;;Caused by:;    REASON;note: run with a backtrace",
+                "12:00:01 ERROR REASON;panic: see above;;goroutine 1 [running]:;main.main();\t/a/store.go:1 +0x1",
+                "12:00:01 ERROR REASON;Traceback (most recent call last):;  File \"a.py\", line 1, in f;    assert False;AssertionError",
+                "FATAL REASON;Fatal Python error: Aborted;;Current thread 0x01 (most recent call first):;  File \"a.py\", line 1 in f",
+                "12:00:01 level=error msg=\"in the list of peers, REASON\";12:00:01 level=fatal msg=\"could not open the store\"",
+                "12:00:01 REASON;12:00:01 database closed",
+                "Traceback (most recent call last):;  File \"a.py\", line 1, in f;    check();RuntimeError: violated:;  - REASON",
+                "  + Exception Group Traceback (most recent call last):;  |   File \"a.py\", line 1, in f;  |     run();  | ExceptionGroup: 1 error;  +-+---- 1 ----;    | KeyError: REASON",
+                "Error: recovery failed;    at open (/a/store.js:4:52) {;  why: 'REASON';}",
+                "Exception in thread \"main\" a.Failure;\tat a.Store.run(Store.java:1);\tSuppressed: a.Failure: REASON;\t\t... 1 more",
                 "REASON;;GOROUTINES"
             })
     void aReasonIsNeverLeftOut(String lines) {
@@ -163,6 +172,7 @@ final class CrashReaderTest {
     @ValueSource(
             strings = {
                 "got SIGSEGV;./store(+0x12)[0x4005d0];./store(main+0x1f)[0x4005e0]",
+                "got SIGSEGV;./store(handler+0x5d)[0x4005c0];/lib/libc.so.6(+0x3c)[0x7f50];./store(+0x12)[0x4005d0];./store(main+0x1f)[0x4005e0]",
                 "WARNING: ThreadSanitizer: data race (pid=1);  Read of size 4:;    #0 <null> <null> (store+0x11f0)"
             })
     void aPlaceWithoutANameIdentifiesNothing(String lines) {
@@ -180,6 +190,27 @@ final class CrashReaderTest {
             })
     void aLineThatOnlyMentionsABugIsNoReport(String line) {
         assertTrue(ALL.stream().noneMatch(row -> row.announces(line)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store.c", "/usr/include/c++/12/array", "bits/vector.tcc"})
+    void aReportOfUndefinedBehaviorIsItsLineInAnyFile(String file) {
+        String report = file + ":61:36: runtime error: index 5 out of bounds for type 'int [4]'";
+        assertTrue(TraceFormat.SANITIZER.announces(report));
+        assertEquals(
+                read(report + "\nPUT k ok", 0, ALL).get(0).identity(),
+                read(report + "\nGET k absent", 0, ALL).get(0).identity());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ERROR out of bounds file=store.rs line=N",
+                "{\"msg\":\"error\",\"file\":\"store.rs\",\"line\":N}"
+            })
+    void thePlaceInAStructuredLogTellsCrashesApart(String line) {
+        assertNotEquals(
+                identities(read(line.replace("N", "7"), 134, ALL)), identities(read(line.replace("N", "8"), 134, ALL)));
     }
 
     private static List<CrashReport> read(String log, int code, Set<TraceFormat> table) {
