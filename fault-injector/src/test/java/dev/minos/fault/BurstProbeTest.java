@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,9 @@ final class BurstProbeTest {
     @Test
     void theDelayOfTheEndCountsFromTheSendersCall() throws IOException {
         Link link = new Link("n1", "n2");
-        Network.Burst burst = BurstProbe.measure(Set.of(link), new SlowEnds(), 64, Duration.ofSeconds(60))
-                .get(link);
+        Network.Burst burst =
+                Objects.requireNonNull(BurstProbe.measure(Set.of(link), new SlowEnds(), 64, Duration.ofSeconds(60))
+                        .get(link));
         assertTrue(burst.arrived() && burst.endTook().compareTo(DELAY) >= 0, burst.toString());
     }
 
