@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a verdict rests on. The maps are keyed by {@link Condition.Kind#text}.
+ * What a verdict rests on. The maps are keyed by {@link Condition.Kind#text}, or by {@link #ROUND}.
  *
  * @param counts how often each situation arose; zero is listed only if the scenario asks for the situation
  * @param writesReadBack the acknowledged writes of registers whose value a read returned
@@ -17,6 +17,9 @@ public record Reached(Map<String, Long> counts, long writesReadBack, Map<String,
     /** Of a run that did not start, or of a release that did not count. */
     public static final Reached NONE = new Reached(Map.of(), 0, Map.of());
 
+    /** The key of the rounds that began, if the scenario has several. */
+    public static final String ROUND = "round";
+
     public Reached {
         counts = Collections.unmodifiableMap(new TreeMap<>(counts));
         notObserved = Collections.unmodifiableMap(new TreeMap<>(notObserved));
@@ -25,6 +28,10 @@ public record Reached(Map<String, Long> counts, long writesReadBack, Map<String,
     /** One line, such as {@code 2 failovers, 3 restarts, 530 writes read back}; empty for {@link #NONE}. */
     public String text() {
         List<String> parts = new ArrayList<>();
+        Long rounds = counts.get(ROUND);
+        if (rounds != null) {
+            parts.add(rounds + (rounds == 1 ? " round" : " rounds"));
+        }
         for (Condition.Kind kind : Condition.Kind.values()) {
             Long count = counts.get(kind.text());
             if (kind == Condition.Kind.WRITE && writesReadBack > 0) {

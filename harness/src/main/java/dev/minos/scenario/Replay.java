@@ -4,11 +4,13 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.kind.Targets;
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +61,7 @@ public record Replay(
         verdict.modes().forEach(mode -> verdicts.put(mode.mode(), mode.verdict().text()));
         return new Replay(
                 // The recorded times of steps that follow events would miss those events the next time.
-                scenario.plan().isAdaptive()
+                scenario.plan().isAdaptive() || scenario.rounds() > 1
                         ? scenario.following(scenario.name(), scenario.plan())
                         : scenario.following(
                                 scenario.name(), plan, after(scenario, plan, ended(facts.endedNanos(), begun))),
@@ -133,10 +135,12 @@ public record Replay(
     public List<String> compared(List<RunResult> results) {
         List<String> lines = new ArrayList<>();
         if (!outcome.isEmpty() && !outcome.equals(Conclusion.EXPECTED.text())) {
-            long same = results.stream()
+            List<RunResult> alike = results.stream()
                     .filter(result -> result.conclusion().text().equals(outcome))
-                    .count();
-            lines.add(again("the run", outcome, same, results.size()));
+                    .toList();
+            long same = alike.stream().filter(this::hasSymptom).count();
+            lines.add(again("the run", outcome, same, results.size())
+                    + (same == alike.size() ? "" : " (" + (alike.size() - same) + " failed in another way)"));
         }
         verdicts.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
             List<ModeResult> modes = results.stream()
@@ -157,6 +161,14 @@ public record Replay(
             }
         });
         return lines;
+    }
+
+    private boolean hasSymptom(RunResult result) {
+        try {
+            return FailureKind.isShownBy(scenario.symptom(), result.directory());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String again(String what, String verdict, long same, int runs) {

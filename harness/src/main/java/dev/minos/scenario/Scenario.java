@@ -38,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * @param generated whether a search drew it: its warm-up waits for writes, its clients add write-once keys, and its faults
  *     may be too brief for a failover
  * @param load the share of their rates at which its clients run; null keeps the rates as they are stated
- * @param holdTo what the store is held to even if it does not promise it, as {@code --hold-to} names it
+ * @param holdTo what the store is held to even if it does not promise it, as {@code --hold-to}  names it
+ * @param rounds how often the plan runs at most; the time of the faults is that of one round
+ * @param symptom the failure that it is meant to reproduce, by the key that findings have; null if there is none
  */
 public record Scenario(
         String name,
@@ -58,7 +60,9 @@ public record Scenario(
         Duration reachWithin,
         boolean generated,
         @Nullable Load load,
-        Set<String> holdTo) {
+        Set<String> holdTo,
+        int rounds,
+        @Nullable String symptom) {
     /** After the last fault of a plan. */
     static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
@@ -69,6 +73,10 @@ public record Scenario(
         if (!schedule.isEmpty() && !plan.steps().isEmpty()) {
             throw new IllegalArgumentException("faults follow a schedule or a plan, not both");
         }
+        if (rounds < 1 || (rounds > 1 && (!schedule.isEmpty() || timing.endless()))) {
+            throw new IllegalArgumentException(
+                    "only a plan that ends can have several rounds, and it needs at least one");
+        }
         schedule = List.copyOf(schedule);
         evidence = List.copyOf(evidence);
         reach = List.copyOf(reach);
@@ -76,6 +84,49 @@ public record Scenario(
         stopAt = Collections.unmodifiableSet(new TreeSet<>(stopAt));
         expectations = Collections.unmodifiableMap(new LinkedHashMap<>(expectations));
         nodeOptions = Collections.unmodifiableMap(new LinkedHashMap<>(nodeOptions));
+    }
+
+    /** As in a file without the keys {@code rounds} and {@code symptom}. */
+    public Scenario(
+            String name,
+            String description,
+            int nodes,
+            Workload workload,
+            Timing timing,
+            List<Step> schedule,
+            Plan plan,
+            @Nullable String until,
+            Set<String> stopAt,
+            Map<String, Expectation> expectations,
+            Map<String, String> nodeOptions,
+            List<String> evidence,
+            @Nullable Long seed,
+            List<Condition> reach,
+            Duration reachWithin,
+            boolean generated,
+            @Nullable Load load,
+            Set<String> holdTo) {
+        this(
+                name,
+                description,
+                nodes,
+                workload,
+                timing,
+                schedule,
+                plan,
+                until,
+                stopAt,
+                expectations,
+                nodeOptions,
+                evidence,
+                seed,
+                reach,
+                reachWithin,
+                generated,
+                load,
+                holdTo,
+                1,
+                null);
     }
 
     /** As in a file without the keys {@code load} and {@code hold-to}. */
@@ -232,7 +283,8 @@ public record Scenario(
             // Its time is only a limit: one pass usually shows the stale read.
             return schedule.stream().map(Step::length).reduce(timing.warmUp().plus(timing.quiet()), Duration::plus);
         }
-        return timing.all().plus(timing.time().equals(Timing.AS_PLANNED) ? plan.length() : Duration.ZERO);
+        Duration faults = timing.time().plus(timing.time().equals(Timing.AS_PLANNED) ? plan.length() : Duration.ZERO);
+        return timing.warmUp().plus(faults.plus(timing.quiet()).multipliedBy(rounds));
     }
 
     /** Every fault that may come, by plan or by schedule. */

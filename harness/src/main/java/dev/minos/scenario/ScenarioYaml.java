@@ -21,6 +21,9 @@ public final class ScenarioYaml {
         if (scenario.generated() || ScenarioReader.wasGenerated(scenario.description())) {
             lines.add("generated: " + scenario.generated());
         }
+        if (scenario.symptom() != null) {
+            lines.add("symptom: " + quoted(scenario.symptom()));
+        }
         lines.add("nodes: " + scenario.nodes());
         if (!scenario.nodeOptions().isEmpty()) {
             lines.add("node-options:");
@@ -82,6 +85,9 @@ public final class ScenarioYaml {
         if (!scenario.schedule().isEmpty()) {
             lines.add("schedule:");
             scenario.schedule().forEach(step -> lines.add("  - " + step(step)));
+        }
+        if (scenario.rounds() > 1) {
+            lines.add("rounds: " + scenario.rounds());
         }
         if (!scenario.plan().steps().isEmpty()) {
             lines.add("plan:");

@@ -68,7 +68,7 @@ public final class ShrinkRun {
 
     /** Replays what is left on fresh clusters, and reports how often it failed. */
     public String again(Scenario smallest) throws IOException, InterruptedException {
-        Rate rate = reproducer(smallest).confirm(budget).rate();
+        Rate rate = reproducer(smallest).replay(budget).rate();
         return "it failed in " + rate.failed() + " of " + rate.replays() + " more runs";
     }
 

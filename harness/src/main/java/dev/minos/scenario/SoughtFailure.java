@@ -47,7 +47,7 @@ public record SoughtFailure(Set<String> modes) {
 
     /** As the shrinking takes it. */
     Sought sought() {
-        return new Sought(modes, !modes.isEmpty(), result -> isIn(result.modes(), result.conclusion()));
+        return new Sought(modes, !modes.isEmpty(), null, result -> isIn(result.modes(), result.conclusion()));
     }
 
     boolean isIn(Collection<ModeResult> results, Conclusion conclusion) {

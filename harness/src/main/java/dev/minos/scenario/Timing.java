@@ -75,8 +75,4 @@ public record Timing(
     public Duration settleWithin() {
         return recoverWithin.compareTo(SETTLE_WITHIN) > 0 ? recoverWithin : SETTLE_WITHIN;
     }
-
-    Duration all() {
-        return warmUp.plus(time).plus(quiet);
-    }
 }

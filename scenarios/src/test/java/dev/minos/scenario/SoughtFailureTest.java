@@ -69,10 +69,11 @@ final class SoughtFailureTest {
         Scenario episode = ScenarioBuilder.of(SCENARIO.withStopAtViolation(), draft -> draft.generated = true);
         assertTrue(episode.stopAt().contains("consistent"));
         assertEquals(
-                Set.of(), new Sought(Set.of(), true, run -> true).only(episode).stopAt());
+                Set.of(),
+                new Sought(Set.of(), true, null, run -> true).only(episode).stopAt());
         assertEquals(
                 episode.stopAt(),
-                new Sought(Set.of(), false, run -> true).only(episode).stopAt());
+                new Sought(Set.of(), false, null, run -> true).only(episode).stopAt());
     }
 
     @Test

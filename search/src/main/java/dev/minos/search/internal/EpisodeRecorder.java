@@ -2,7 +2,6 @@ package dev.minos.search.internal;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
@@ -111,6 +110,7 @@ final class EpisodeRecorder {
         record(judged.entry(episodes.profile(), finished, gap, found, retried, time));
         episodes.failed(use, next, !found.get(0).isNew());
         for (Found one : found) {
+            findings.keepEarlier(one, warm.earlier());
             if (one.isNew()) {
                 announce(warm, one.finding());
             }
@@ -126,14 +126,14 @@ final class EpisodeRecorder {
         }
     }
 
-    void reproduce(WarmCluster warm, Found found, List<Scenario> earlier) throws IOException, InterruptedException {
+    void reproduce(WarmCluster warm, Found found) throws IOException, InterruptedException {
         Replays.Time allowed =
                 found.isNew() ? replays.forNew(engine.left(), episodes.profile()) : replays.forKnown(engine.left());
         synchronized (this) {
             listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
         }
         warm.discard();
-        Entry.Finding replayed = replays.run(found, earlier, allowed, limit.allowed());
+        Entry.Finding replayed = replays.run(found, scope.faultNames().contains("slow"), allowed, limit.allowed());
         synchronized (this) {
             Entry.Finding recorded = findings.record(replayed);
             if (!found.isNew() && directory.own().newFindings().contains(recorded)) {

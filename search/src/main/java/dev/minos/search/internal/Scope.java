@@ -381,7 +381,7 @@ public final class Scope {
         return repertoire;
     }
 
-    private List<String> faultNames() {
+    List<String> faultNames() {
         return Stream.concat(
                         Stream.concat(repertoire.faults().stream(), upgrades.stream())
                                 .map(FaultTemplate::text),

@@ -320,9 +320,9 @@ public final class Search {
         for (RunResult result : results) {
             Trees.remove(result.directory());
         }
-        List<Scenario> earlier = List.copyOf(job.warm.earlier());
+
         for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
-            recorder.reproduce(job.warm, found.get(i), earlier);
+            recorder.reproduce(job.warm, found.get(i));
         }
         return hasPassed;
     }

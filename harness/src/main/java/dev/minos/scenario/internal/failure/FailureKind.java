@@ -95,7 +95,7 @@ public record FailureKind(
     public boolean mayFollowLoss() {
         String family = mode == null ? "" : key.substring(mode.length() + 1);
         return category == Category.STALENESS_BOUND
-                || (key.startsWith(mode + ORDER + "/") && !isStaleRead())
+                || (isOfOrder(key, mode) && !isStaleRead())
                 || AnomalyKind.familyMayFollowLoss(family);
     }
 
@@ -111,12 +111,34 @@ public record FailureKind(
 
     /** Whether a replay with these failures reproduces it. Whether a key is read again in time is a matter of chance. */
     public boolean recursIn(List<FailureKind> shown) {
-        boolean isContradicted = isStaleRead() && shown.contains(LOST_WRITES);
-        return shown.contains(this) || (!isContradicted && shown.stream().anyMatch(this::violatesSameOrder));
+        return recurs(key, shown);
     }
 
-    private boolean violatesSameOrder(FailureKind other) {
-        return key.startsWith(mode + ORDER + "/") && other.key.startsWith(mode + ORDER + "/");
+    /** The same for the failure with this key. */
+    public static boolean recurs(String key, List<FailureKind> shown) {
+        boolean isContradicted = key.endsWith(STALE) && shown.contains(LOST_WRITES);
+        return shown.stream()
+                .anyMatch(other -> other.key.equals(key)
+                        || (!isContradicted && isOfOrder(key, other.mode) && isOfOrder(other.key, other.mode)));
+    }
+
+    /** Whether a run shows the failure with this key. Any run does if the key is null. */
+    public static boolean isShownBy(@Nullable String key, Path run) throws IOException {
+        return key == null || recurs(key, shownBy(run));
+    }
+
+    private static boolean isOfOrder(String key, @Nullable String mode) {
+        return key.startsWith(mode + ORDER + "/");
+    }
+
+    /**
+     * Whether a violation of linearizability in a mode may be the failure with this key.
+     *
+     * @param key null for any failure
+     */
+    public static boolean mayViolate(@Nullable String key, String mode, Expectation expected) {
+        boolean isSeenByReads = key == null || key.equals(LOST_WRITES.key) || key.startsWith(mode + "/");
+        return (isSeenByReads && expected == Expectation.LINEARIZABLE) || (key != null && isOfOrder(key, mode));
     }
 
     public boolean isCrash() {

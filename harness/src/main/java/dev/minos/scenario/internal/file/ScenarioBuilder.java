@@ -38,6 +38,8 @@ public final class ScenarioBuilder {
     public boolean generated;
     public @Nullable Load load;
     public Set<String> holdTo;
+    public int rounds;
+    public @Nullable String symptom;
 
     private ScenarioBuilder(Scenario scenario) {
         name = scenario.name();
@@ -58,6 +60,8 @@ public final class ScenarioBuilder {
         generated = scenario.generated();
         load = scenario.load();
         holdTo = scenario.holdTo();
+        rounds = scenario.rounds();
+        symptom = scenario.symptom();
     }
 
     /** The same scenario but for what is changed. */
@@ -82,6 +86,8 @@ public final class ScenarioBuilder {
                 draft.reachWithin,
                 draft.generated,
                 draft.load,
-                draft.holdTo);
+                draft.holdTo,
+                draft.rounds,
+                draft.symptom);
     }
 }

@@ -37,6 +37,8 @@ public final class ScenarioReader {
             "endless",
             "schedule",
             "plan",
+            "rounds",
+            "symptom",
             "until",
             "stop-at-violation",
             "expect",
@@ -47,6 +49,8 @@ public final class ScenarioReader {
             "reach-within",
             "hold-to",
             "seed");
+
+    private static final int MOST_ROUNDS = 10_000;
 
     private ScenarioReader() {}
 
@@ -109,7 +113,21 @@ public final class ScenarioReader {
                 yaml.has("reach-within") ? Fields.positive(yaml, "reach-within") : Condition.WITHIN,
                 yaml.has("generated") ? yaml.truth("generated") : wasGenerated(yaml.text("description")),
                 load(yaml),
-                holdTo(yaml));
+                holdTo(yaml),
+                rounds(yaml),
+                yaml.textOrNull("symptom"));
+    }
+
+    private static int rounds(YamlMap yaml) {
+        if (yaml.has("rounds") && (yaml.has("schedule") || yaml.truth("endless"))) {
+            throw yaml.mistake(
+                    "rounds", "'rounds' repeats a 'plan'. A 'schedule' and an endless run repeat by themselves.");
+        }
+        int rounds = yaml.number("rounds", 1, 1);
+        if (rounds > MOST_ROUNDS) {
+            throw yaml.mistake("rounds", "'rounds' is " + rounds + ", expected 1 to " + MOST_ROUNDS + ".");
+        }
+        return rounds;
     }
 
     private static Set<String> holdTo(YamlMap yaml) {

@@ -52,6 +52,8 @@ public final class Conditions {
     /** Why a failover that was not owed has not come; null if none has failed to. */
     private @Nullable String noFailover;
 
+    private int rounds;
+
     /** @param isOver whether the run's outcome is settled, so that nothing is worth waiting for */
     public Conditions(Scenario scenario, SystemUnderTest system, Situations situations, BooleanSupplier isOver) {
         this.scenario = scenario;
@@ -204,6 +206,17 @@ public final class Conditions {
         return new OfStep(step);
     }
 
+    /** @param isViolated whether a violation has made further rounds needless */
+    public void ranRounds(int begun, boolean isViolated) {
+        rounds = begun;
+        if (begun < scenario.rounds() && !isViolated) {
+            missed.add("only " + begun + " of " + scenario.rounds() + " rounds ran"
+                    + (isOver.getAsBoolean()
+                            ? ""
+                            : ", because the store took no writes after the last (raise 'recover-within')"));
+        }
+    }
+
     /** Waits for the conditions of the whole run, after the last fault and while the clients still run. */
     public void awaitRest() {
         scenario.reach().stream()
@@ -314,6 +327,9 @@ public final class Conditions {
             } else if (scenario.asksFor(kind) && obstacle != null) {
                 notObserved.put(kind.text(), obstacle);
             }
+        }
+        if (scenario.rounds() > 1) {
+            counts.put(Reached.ROUND, (long) rounds);
         }
         return new Reached(counts, workload.isOfRegisters() ? Vacuity.readBack(history) : 0, notObserved);
     }

@@ -162,6 +162,21 @@ public record RunInfo(
         return json.path("nodes").asInt(nodes.size());
     }
 
+    /** How often its plan was to run at most. */
+    public int rounds() {
+        return json.path("rounds").asInt(1);
+    }
+
+    /** The failure that it was meant to reproduce; null if its scenario names none. */
+    public @Nullable String symptom() {
+        return json.path("symptom").textValue();
+    }
+
+    /** Where Minos was started; empty in the runs of earlier releases. */
+    public String directory() {
+        return json.path("directory").asText("");
+    }
+
     public long seedNumber() {
         return json.path("seed").asLong();
     }
@@ -250,6 +265,9 @@ public record RunInfo(
         scenario.workload().modes().forEach(root.putArray("modes")::add);
         ObjectNode expectations = root.putObject("expectations");
         scenario.expectations().forEach((mode, expectation) -> expectations.put(mode, expectation.text()));
+        root.put("rounds", scenario.rounds())
+                .put("symptom", scenario.symptom())
+                .put("directory", System.getProperty("user.dir"));
         addWorkload(root, scenario.workload());
         if (times.endedNanos() > 0) {
             int percent = pace.meanPercent();

@@ -35,6 +35,10 @@ final class FaultRules {
         if (!run.policy().toleratesSkippedFaults()) {
             timeline.skipped().stream().distinct().forEach(unverified::add);
         }
+        if (run.scenario().rounds() > 1) {
+            // An event that a step waits for need not come in every round.
+            unverified.removeIf(timeline::tookEffectOtherwise);
+        }
         if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || timeline.metNothing())) {
             unverified.add("no fault took effect");
         }

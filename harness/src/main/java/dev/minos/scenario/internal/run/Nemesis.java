@@ -33,6 +33,10 @@ public final class Nemesis {
     /** The old and the new leader can disagree only once the new one has served for a while. */
     private static final Duration AFTER_FAILOVER = Duration.ofSeconds(1);
 
+    private static final int WRITES_BETWEEN_ROUNDS = 5;
+    /** A cluster that takes no write after a round gets long enough for that to count as a stall. */
+    private static final Duration BEYOND_A_STALL = Duration.ofSeconds(2);
+
     private static final long GLANCE_NANOS = Duration.ofMillis(50).toNanos();
 
     private final Injector injector;
@@ -69,6 +73,22 @@ public final class Nemesis {
     void follow(Scenario scenario, long seed, EventMonitor events) {
         injector.observe(events);
         events.beginFaults();
+        int rounds = 0;
+        do {
+            round(scenario, seed + rounds++, events);
+        } while (rounds < scenario.rounds() && recovers(scenario.timing()));
+        conditions.ranRounds(rounds, scenario.rounds() > 1 && seen.getAsBoolean());
+    }
+
+    /** Gives the clients time to see what a round has done, and returns whether another can follow. */
+    private boolean recovers(Timing timing) {
+        pass(
+                timing.quiet(),
+                new Step.Until(WRITES_BETWEEN_ROUNDS, timing.recoverWithin().plus(BEYOND_A_STALL)));
+        return !hasEnded.getAsBoolean() && writes.count() >= WRITES_BETWEEN_ROUNDS && !seen.getAsBoolean();
+    }
+
+    private void round(Scenario scenario, long seed, EventMonitor events) {
         if (lines(scenario).flatMap(line -> Alias.in(line).stream()).anyMatch(Alias::isFixed)) {
             Optional.ofNullable(awaitLeader()).ifPresent(events::bind);
         }

@@ -7,6 +7,7 @@ import dev.minos.scenario.OnlineJudge;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class OnlineChecks implements AutoCloseable {
         this.judge = OnlineJudge.start(modes, (mode, violation) -> violated(mode));
     }
 
-    /** The modes whose violation stops the run; all modes if a live page shows the verdicts. */
+    /** The modes whose violation stops the run or its rounds; all modes if a live page shows the verdicts. */
     private static Set<String> modes(Scenario scenario, boolean isWatched) {
         if (!scenario.workload().kind().isOfRegisters()) {
             return Set.of();
@@ -50,11 +51,26 @@ final class OnlineChecks implements AutoCloseable {
             return scenario.workload().modes();
         }
         if (!scenario.timing().endless()) {
-            return scenario.stopAt();
+            Set<String> stopping = new TreeSet<>(scenario.stopAt());
+            scenario.workload().readModes().stream()
+                    .filter(mode -> endsRounds(scenario, mode))
+                    .forEach(stopping::add);
+            return stopping;
         }
         Set<String> expected = new TreeSet<>(scenario.workload().modes());
         expected.removeIf(mode -> scenario.expected(mode) == Expectation.ANY);
         return expected;
+    }
+
+    /** Only a violation that may be the scenario's symptom does, since another bug must not cut the test for this one short. */
+    private static boolean endsRounds(Scenario scenario, String mode) {
+        return scenario.rounds() > 1 && FailureKind.mayViolate(scenario.symptom(), mode, scenario.expected(mode));
+    }
+
+    /** Whether a violation has made further rounds needless. */
+    boolean endsRounds() {
+        return judge.violated().keySet().stream()
+                .anyMatch(mode -> scenario.stopAt().contains(mode) || endsRounds(scenario, mode));
     }
 
     /** A listener for the history's events that passes each to {@code first} and then checks it. */

@@ -52,7 +52,9 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
                 state.beginFaults(),
                 writes,
                 () -> context.system().cluster().leader(),
-                () -> until != null && Judge.isStale(context.recorder().snapshot(), until),
+                () -> until == null
+                        ? workloads.first().checks().endsRounds()
+                        : Judge.isStale(context.recorder().snapshot(), until),
                 conditions);
 
         try (StopMonitor monitor = monitor(context.system(), workloads.first().clients())) {

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,9 +16,9 @@ import java.util.stream.IntStream;
  *
  * @param tail how long the clients go on after the last fault, since some failures show late. In an adaptive plan
  *     the triggers use it up, and zero means that the run ends with the last step
- * @param age how much longer the warm-up lasts; see {@link Aging}
+ * @param rounds how often the plan runs at most
  */
-record Candidate(Plan plan, Duration tail, Duration age) {
+record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) {
     static final Candidate NO_FAULT = new Candidate(Plan.of(), Duration.ofSeconds(5));
     /** A longer plan is too long to read, and to try fault by fault. */
     static final int FEW = 6;
@@ -31,7 +30,19 @@ record Candidate(Plan plan, Duration tail, Duration age) {
             Set.of(Trigger.Event.ELECTION, Trigger.Event.NEW_LEADER, Trigger.Event.RESTART, Trigger.Event.CATCH_UP);
 
     Candidate(Plan plan, Duration tail) {
-        this(plan, tail, Duration.ZERO);
+        this(plan, tail, Set.of(), 1);
+    }
+
+    Candidate inRounds(int number) {
+        return new Candidate(plan, tail, widenings, number);
+    }
+
+    Candidate widened(Set<Widening> changes) {
+        return new Candidate(plan, tail, changes, rounds);
+    }
+
+    Candidate with(Plan other, Duration otherTail) {
+        return new Candidate(other, otherTail, widenings, rounds);
     }
 
     int size() {
@@ -63,17 +74,48 @@ record Candidate(Plan plan, Duration tail, Duration age) {
         PrimitiveIterator.OfInt positions = IntStream.range(0, size()).iterator();
         Plan fewer = plan.retain(step -> position.test(positions.nextInt()));
         Duration rest = time().minus(fewer.length());
-        return new Candidate(
-                fewer, rest.isNegative() || (endsWithPlan() && fewer.isAdaptive()) ? Duration.ZERO : rest, age);
+        return with(fewer, rest.isNegative() || (endsWithPlan() && fewer.isAdaptive()) ? Duration.ZERO : rest);
+    }
+
+    /**
+     * Returns the last few steps before the evidence, with the whole of their chains, and without idle time. A first step
+     * that the others do not follow stays too, since it may last through all of them.
+     *
+     * @param suspects after how many steps the cause is most likely complete
+     */
+    Candidate nearest(int suspects) {
+        int end = suspects < 1 ? size() : Math.min(suspects, size());
+        int from = chainStart(Math.max(0, end - FEW));
+        int to = IntStream.range(end, size())
+                .filter(this::beginsChain)
+                .findFirst()
+                .orElse(size());
+        boolean hasBackground = from > 0
+                && plan.steps().get(0).end().compareTo(plan.steps().get(1).at()) > 0
+                && plan.steps().get(1).start() == Plan.Start.AT;
+        return from == 0 && to == size()
+                ? this
+                : keeping(position -> (from <= position && position < to) || (position == 0 && hasBackground))
+                        .compact();
+    }
+
+    private int chainStart(int position) {
+        return position == 0 || beginsChain(position) ? position : chainStart(position - 1);
+    }
+
+    /** Whether a step does not overlap the one before it on purpose. */
+    boolean beginsChain(int position) {
+        Plan.Start start = plan.steps().get(position).start();
+        return start == Plan.Start.AT || start == Plan.Start.THEN;
     }
 
     Candidate with(int position, Plan.Step step) {
         List<Plan.Step> steps = new ArrayList<>(plan.steps());
         steps.set(position, step);
-        return new Candidate(new Plan(steps), tail, age);
+        return with(new Plan(steps), tail);
     }
 
-    /** Without long times in which no fault is active. Faults that overlap still do. */
+    /** Without long times in which no fault is active, or only a delay of all links. Faults that overlap still do. */
     Candidate compact() {
         List<Plan.Step> steps = new ArrayList<>();
         Duration latestStart = LEAD_IN;
@@ -96,45 +138,23 @@ record Candidate(Plan plan, Duration tail, Duration age) {
             end = end.minus(busy).plus(moved.end());
             latestStart = Collections.max(List.of(latestStart, end.plus(LONGEST_PAUSE)));
         }
-        return new Candidate(
-                new Plan(steps), plan.isAdaptive() ? Duration.ZERO : Collections.min(List.of(tail, LONGEST_PAUSE)));
-    }
-
-    /** Three rounds of these faults, which fail more often than one if a failure takes luck. */
-    Candidate repeated() {
-        Duration round = plan.length().plus(LONGEST_PAUSE);
-        return new Candidate(plan.and(plan.after(round)).and(plan.after(round.multipliedBy(2))), tail, age);
-    }
-
-    /** A power failure at a fixed time meets the same step of the store only by luck, so a short plan is repeated. */
-    Candidate repeatedIfLucky() {
-        boolean crashes = plan.steps().stream().anyMatch(step -> step.fault() instanceof PowerFault);
-        return crashes && !plan.isAdaptive() && repeated().size() <= FEW ? repeated() : this;
-    }
-
-    /** Returns these faults once the others are over. Several chains cannot all wait for that, so they stay as they are. */
-    Candidate after(Plan first) {
-        if (first.steps().isEmpty()
-                || plan.steps().stream()
-                                .filter(step -> step.start() == Plan.Start.AT)
-                                .count()
-                        != 1) {
-            return this;
+        if (steps.size() > 1
+                && Widening.delaysLinks(steps.get(0))
+                && steps.get(1).start() == Plan.Start.AT) {
+            Duration others = new Plan(steps.subList(1, steps.size())).length();
+            Plan.Step delay = steps.get(0);
+            steps.set(0, delay.withTimes(delay.at(), Collections.min(List.of(delay.hold(), rounded(others)))));
         }
-        List<String> lines = new ArrayList<>(plan.after(LEAD_IN).lines());
-        lines.set(0, "then " + lines.get(0));
-        lines.addAll(0, first.lines());
-        return new Candidate(Plan.parse(lines), Duration.ZERO, age);
+        return with(new Plan(steps), plan.isAdaptive() ? Duration.ZERO : Collections.min(List.of(tail, LONGEST_PAUSE)));
     }
 
     /** With recorded times rounded. Written ones stay, since a few milliseconds may matter. */
     Candidate readable() {
-        return new Candidate(
+        return with(
                 new Plan(plan.steps().stream()
                         .map(step -> step.withTimes(readable(step.at()), readable(step.hold())))
                         .toList()),
-                rounded(tail),
-                age);
+                rounded(tail));
     }
 
     private static Duration readable(Duration time) {

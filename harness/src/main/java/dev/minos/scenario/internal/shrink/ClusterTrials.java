@@ -3,23 +3,27 @@ package dev.minos.scenario.internal.shrink;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Trees;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Reached;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,87 +34,108 @@ final class ClusterTrials implements Trials, AutoCloseable {
     /** So many runs in a row that the testbed cannot make are no accident. */
     private static final int MOST_ERRORS = 3;
 
-    /** For faults that take long to heal, and for the proof that writes are lost. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
-
     private static final String TRIAL = "trial";
 
     private final Function<Candidate, Scenario> scenarios;
     private final Sought sought;
     private final Reproducer.Workplace place;
-    private final BooleanSupplier isLate;
+    private final long deadlineNanos;
+    /** How many runs must fit before the deadline. */
+    private final int replays;
 
-    private volatile WarmCluster cluster;
-    /** What the first trial took beyond its plan, with the start of its cluster. */
-    private @Nullable Duration overhead;
+    private final WarmCluster cluster;
+
+    /** How long the latest replay took that showed the failure. */
+    private long failureNanos;
 
     private int runs;
     private int errors;
     private boolean hasRun;
     private final CompletableFuture<Void> confirmed = new CompletableFuture<>();
     private volatile boolean stopped;
-    private volatile @Nullable Runnable interruption;
+    private volatile @Nullable ScenarioRun replay;
 
     ClusterTrials(
             Function<Candidate, Scenario> scenarios,
             Sought sought,
             Reproducer.Workplace place,
-            BooleanSupplier isLate) {
+            Reproducer.Budget budget) {
         this.scenarios = scenarios;
         this.sought = sought;
         this.place = place;
-        this.isLate = isLate;
+        this.deadlineNanos = System.nanoTime() + budget.time().toNanos();
+        this.replays = budget.replays();
         this.cluster = new WarmCluster(place.setup(), place.directory());
     }
 
     void stop() {
         stopped = true;
         cluster.interrupt();
-        Runnable running = interruption;
-        if (running != null) {
-            running.run();
-        }
+        running().ifPresent(RunState::interrupt);
     }
 
-    /** Stops as soon as a replay has shown the failure, which may be now. */
+    private Optional<RunState> running() {
+        return Optional.ofNullable(replay).map(ScenarioRun::state).or(cluster::running);
+    }
+
+    /** Ends the current run if its final checks have taken longer. Those of a stuck cluster would use up the budget. */
+    void limitFinalChecks(Duration patience) {
+        running()
+                .filter(state -> {
+                    Map<String, Long> phases = state.phaseMillis();
+                    return phases.getOrDefault("recovering", 0L) + phases.getOrDefault("final reads", 0L)
+                                    > patience.toMillis()
+                            && !phases.containsKey("judging");
+                })
+                .ifPresent(RunState::interrupt);
+    }
+
+    /** Stops as soon as a replay of a result has shown the failure, which may be now. */
     void stopOnceConfirmed() {
         Future<?> ignored = confirmed.thenRun(this::stop);
     }
 
     @Override
-    public boolean isLate() {
-        return isLate.getAsBoolean();
+    public void confirmed() {
+        confirmed.complete(null);
     }
 
     @Override
-    public Outcome warm(Candidate candidate) throws IOException, InterruptedException, Stopped {
-        Outcome outcome = run(TRIAL, candidate);
-        if (outcome != Outcome.NO_FAILURE) {
+    public boolean isLate() {
+        return deadlineNanos - System.nanoTime() < (replays + 2) * failureNanos;
+    }
+
+    @Override
+    public Trial warm(Candidate candidate) throws IOException, InterruptedException, Stopped {
+        Trial trial = run(TRIAL, candidate);
+        if (trial.outcome() != Outcome.NO_FAILURE) {
             // A violation that the scenario expects leaves the cluster running.
             cluster.discard();
         }
-        return outcome;
+        return trial;
     }
 
     @Override
-    public Outcome fresh(Candidate candidate) throws IOException, InterruptedException, Stopped {
+    public Trial fresh(Candidate candidate) throws IOException, InterruptedException, Stopped {
         cluster.discard();
-        Outcome outcome = run("replay", candidate);
-        if (outcome == Outcome.SAME_FAILURE) {
-            confirmed.complete(null);
+        long startNanos = System.nanoTime();
+        Trial trial = run("replay", candidate);
+        if (trial.fails()) {
+            failureNanos = System.nanoTime() - startNanos;
         }
-        return outcome;
+        return trial;
     }
 
     /** A run that could not be made shows nothing, so it is made again. */
-    private Outcome run(String what, Candidate candidate) throws IOException, InterruptedException, Stopped {
+    private Trial run(String what, Candidate candidate) throws IOException, InterruptedException, Stopped {
         while (!stopped) {
             Path directory = newDirectory(what);
             try {
                 Scenario scenario = scenarios.apply(candidate);
                 boolean isTrial = what.equals(TRIAL);
-                Outcome outcome =
-                        outcome(isTrial ? trial(candidate, scenario, directory) : perform(scenario, directory));
+                RunResult result = isTrial ? cluster.run(scenario, directory) : perform(scenario, directory);
+                Outcome outcome = outcome(result);
+                Trial trial = measured(outcome, result);
                 if (outcome == Outcome.NO_FAILURE || isTrial) {
                     Trees.remove(directory);
                 }
@@ -119,8 +144,8 @@ final class ClusterTrials implements Trials, AutoCloseable {
                 }
                 hasRun = true;
                 errors = 0;
-                say(what, candidate, outcome);
-                return outcome;
+                say(what, candidate, trial);
+                return trial;
             } catch (IOException | CannotInjectException | RuntimeException e) {
                 String why = e instanceof IOException failure ? Reason.of(failure) : String.valueOf(e.getMessage());
                 place.told().accept(what + " " + runs + " could not be run: " + why);
@@ -131,10 +156,19 @@ final class ClusterTrials implements Trials, AutoCloseable {
                     break;
                 }
             } finally {
-                interruption = null;
+                replay = null;
             }
         }
         throw new Stopped();
+    }
+
+    private static Trial measured(Outcome outcome, RunResult result) {
+        RunInfo info = RunInfo.of(result);
+        long rounds = result.conditions().reached().counts().getOrDefault(Reached.ROUND, 1L);
+        long nanos = info.endedNanos()
+                - info.begunNanos()
+                - result.scenario().timing().warmUp().toNanos();
+        return new Trial(outcome, (int) Math.max(1, rounds), Duration.ofNanos(Math.max(0, nanos)));
     }
 
     private Path newDirectory(String what) throws IOException {
@@ -145,47 +179,14 @@ final class ClusterTrials implements Trials, AutoCloseable {
         return Files.createDirectories(directory);
     }
 
-    /** Ends a trial that takes far longer than the first: the final checks of a stuck cluster would use up the budget. */
-    private RunResult trial(Candidate candidate, Scenario scenario, Path directory)
-            throws IOException, InterruptedException, CannotInjectException {
-        WarmCluster used = cluster;
-        Duration planned = candidate.time().plus(candidate.age()).plus(Originals.waits(candidate.plan()));
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        if (overhead != null && sought.isWrongData()) {
-            long limitNanos =
-                    planned.plus(overhead.multipliedBy(2)).plus(PATIENCE).toNanos();
-            Future<?> ignored = ended.orTimeout(limitNanos, TimeUnit.NANOSECONDS)
-                    .exceptionally(late -> {
-                        used.interrupt();
-                        return null;
-                    });
-        }
-        long startNanos = System.nanoTime();
-        try {
-            return used.run(scenario, directory);
-        } finally {
-            overhead = overhead != null
-                    ? overhead
-                    : Duration.ofNanos(Math.max(0, System.nanoTime() - startNanos - planned.toNanos()));
-            if (!ended.complete(null)) {
-                cluster = new WarmCluster(place.setup(), place.directory());
-                used.close();
-            }
-        }
-    }
-
     private RunResult perform(Scenario scenario, Path directory)
             throws IOException, InterruptedException, CannotInjectException {
         ScenarioRun run = new ScenarioRun(scenario, place.setup(), new RunDirectory(directory));
-        interruptBy(run::interrupt);
-        return run.run();
-    }
-
-    private void interruptBy(Runnable interrupt) {
-        interruption = interrupt;
+        replay = run;
         if (stopped) {
-            interrupt.run();
+            run.interrupt();
         }
+        return run.run();
     }
 
     private Outcome outcome(RunResult result) throws IOException {
@@ -198,8 +199,8 @@ final class ClusterTrials implements Trials, AutoCloseable {
         return FailureKind.of(result.directory()) == null ? Outcome.NO_FAILURE : Outcome.OTHER_FAILURE;
     }
 
-    private void say(String what, Candidate candidate, Outcome outcome) {
-        String verdict = switch (outcome) {
+    private void say(String what, Candidate candidate, Trial trial) {
+        String verdict = switch (trial.outcome()) {
             case SAME_FAILURE -> "fails";
             case OTHER_FAILURE -> "fails in another way";
             case NO_FAILURE -> "did not fail";
@@ -207,12 +208,16 @@ final class ClusterTrials implements Trials, AutoCloseable {
         place.told()
                 .accept(String.format(
                         Locale.ROOT,
-                        "%-6s %-3d %2d %-6s in %5.1f s: %s",
+                        "%-6s %-3d %2d %-6s in %5.1f s%s%s: %s",
                         what,
                         runs,
                         candidate.size(),
                         candidate.size() == 1 ? "fault" : "faults",
                         candidate.time().toMillis() / 1e3,
+                        candidate.widenings().stream()
+                                .map(change -> ", " + change.text())
+                                .collect(Collectors.joining()),
+                        candidate.rounds() == 1 ? "" : ", " + trial.rounds() + " of " + candidate.rounds() + " rounds",
                         verdict));
     }
 

@@ -9,11 +9,12 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.result.ClusterAge;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -22,36 +23,36 @@ import java.util.stream.Stream;
 /**
  * A failed run, ready to be run again.
  *
- * @param forms its faults up to the violation: by role, aged, as recorded, and after those of earlier episodes; without
- *     repetitions
- * @param likeliest the form to offer while no replay has failed
- * @param suspects see {@link Reduction#guess}
+ * @param untried what is offered while no replay has been made
  * @param nearest see {@link Onset#nearest}
+ * @param patience how long final checks may take to show the failure again
  */
 record Originals(
-        Scenario scenario, long seed, List<Candidate> forms, Candidate likeliest, int suspects, List<String> nearest) {
+        Scenario scenario, long seed, Forms forms, Candidate untried, List<String> nearest, Duration patience) {
+    /** The networks of which any link can be delayed. */
+    private static final Set<String> DELAYABLE = Set.of("proxy", "namespace", "messages");
+
     /** Older episodes are left out, or one replay would use up any budget. */
     private static final Duration LONGEST_PRELUDE = Duration.ofSeconds(40);
 
     /** The violation may come later the next time. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
+    /** Final checks may take so much longer than those of the failed run. */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     /** Stands for the final checks between two episodes. */
     private static final Duration RECOVERY = Duration.ofSeconds(2);
 
     static Originals of(Scenario replay, long seed) {
+        Candidate all = faults(replay).readable();
         return new Originals(
-                replay,
-                seed,
-                List.of(faults(replay).readable()),
-                faults(replay).readable(),
-                replay.plan().steps().size(),
-                List.of());
+                replay, seed, Forms.of(all), all, List.of(), replay.timing().settleWithin());
     }
 
-    static Originals of(RunDirectory run, FailureKind kind, boolean hasLeader, List<Scenario> earlier)
-            throws IOException {
+    /** @param mayDelay whether the user has allowed delays as faults */
+    static Originals of(RunDirectory run, FailureKind kind, boolean hasLeader, boolean mayDelay) throws IOException {
         Replay recorded = Replay.of(run);
         Roles roles = Roles.read(run, recorded.scenario().timing().warmUp());
         Onset onset = Onset.of(run, kind);
@@ -61,30 +62,50 @@ record Originals(
         if (alone.size() < all.size() && !alone.endsWithPlan() && onset.nanos() != Onset.NEVER) {
             long idleNanos =
                     onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
-            alone = new Candidate(alone.plan(), MARGIN.plusNanos(Math.max(0, idleNanos)));
+            alone = alone.with(alone.plan(), MARGIN.plusNanos(Math.max(0, idleNanos)));
         }
         Candidate byRole = new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail())
                 .keeping(position -> onset.follows(starts.get(position)));
-        Candidate plain = new Candidate(byRole.plan(), alone.tail()).readable();
-        Candidate aged = Aging.of(run, plain);
-        Set<Candidate> forms = new LinkedHashSet<>(List.of(plain, aged));
-        forms.add(alone.readable());
-        forms.add(after(earlier, alone).readable());
-        int suspects = (int) starts.stream().filter(onset::isUpToWrite).count();
+        Candidate plain = alone.with(byRole.plan(), alone.tail()).readable();
+        RunInfo info = RunInfo.read(run.path());
+        Forms forms = new Forms(
+                plain,
+                (int) starts.stream().filter(onset::isUpToWrite).count(),
+                widenings(plain, mayDelay && info.clusterSize() > 1 && DELAYABLE.contains(info.network())),
+                Stream.of(
+                                alone.readable(),
+                                after(EarlierEpisodes.read(run.path()), alone).readable())
+                        .filter(form -> !form.equals(plain))
+                        .distinct()
+                        .toList());
         // A stop at the first violation would skip the later faults and final reads that a complete run failed in.
         OnlineResult.Stop stop =
                 new RecordedRun(run.path()).verdict().recorded().online().stop();
-        Scenario scenario =
-                stop != null && stop.nanos() <= RunInfo.read(run.path()).endedNanos()
-                        ? recorded.scenario()
-                        : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
-        return new Originals(
-                scenario, recorded.seed(), List.copyOf(forms), aged.repeatedIfLucky(), suspects, onset.nearest());
+        Scenario scenario = stop != null && stop.nanos() <= info.endedNanos()
+                ? recorded.scenario()
+                : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
+        // Rounds make up for the work that earlier episodes had done on the cluster.
+        boolean isAged = ClusterAge.read(run.path()).writes() > 0 && plain.rounds() == 1;
+        Duration took = Duration.ofNanos(
+                Math.max(info.endedNanos() - roles.phaseNanos(), plain.time().toNanos()));
+        Candidate untried = isAged ? plain.inRounds(Repeating.untriedRounds(took)) : plain;
+        Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
+        return new Originals(scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE));
+    }
+
+    private static List<Set<Widening>> widenings(Candidate faults, boolean canDelay) {
+        if (faults.size() == 0) {
+            return List.of();
+        }
+        Set<Widening> patient = Set.of(Widening.PATIENT_CLIENTS);
+        return canDelay && faults.plan().steps().stream().noneMatch(Widening::delaysLinks)
+                ? List.of(EnumSet.allOf(Widening.class), Set.of(Widening.DELAYED_LINKS), patient)
+                : List.of(patient);
     }
 
     static Candidate faults(Scenario scenario) {
         Duration tail = scenario.timing().time().minus(scenario.plan().length());
-        return new Candidate(scenario.plan(), tail.isNegative() ? Duration.ZERO : tail);
+        return new Candidate(scenario.plan(), tail.isNegative() ? Duration.ZERO : tail).inRounds(scenario.rounds());
     }
 
     /** One plan with the faults of the latest episodes, and then these. */
@@ -101,7 +122,7 @@ record Originals(
             all = episode.plan().and(all.after(length));
             before = before.plus(length);
         }
-        return new Candidate(all, all.isAdaptive() && !last.plan().isAdaptive() ? Duration.ZERO : last.tail());
+        return last.with(all, all.isAdaptive() && !last.plan().isAdaptive() ? Duration.ZERO : last.tail());
     }
 
     /** How much longer than its least length a plan may take. */
@@ -122,8 +143,12 @@ record Originals(
         return ScenarioBuilder.of(scenario, draft -> {
             draft.name = name;
             draft.plan = candidate.plan();
+            draft.rounds = candidate.rounds();
+            if (candidate.size() > 0) {
+                candidate.widenings().forEach(change -> change.apply(draft));
+            }
             draft.timing = new Timing(
-                    timing.warmUp().plus(candidate.age()),
+                    timing.warmUp(),
                     time,
                     timing.quiet(),
                     timing.recoverWithin(),

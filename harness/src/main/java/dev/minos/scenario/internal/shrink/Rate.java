@@ -2,7 +2,14 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * How often replays of a scenario on fresh clusters failed.
@@ -12,6 +19,9 @@ import dev.minos.scenario.internal.result.RunVerdict;
  */
 public record Rate(int failed, int otherwise, int replays) {
     static final Rate NONE = new Rate(0, 0, 0);
+
+    private static final double RISK = 0.05;
+    private static final double PRECISION = 1e-12;
 
     /** A run that was interrupted, or that the testbed could not make, says nothing about a failure. */
     public static boolean counts(RunVerdict run) {
@@ -30,21 +40,76 @@ public record Rate(int failed, int otherwise, int replays) {
     }
 
     /**
-     * So many replays pass by luck in at most 5 % of all attempts. One run gives no rate, so one in three is assumed. If
-     * all failed, the next is assumed to pass. Requires a failure.
+     * So many replays of an unchanged store pass by luck in at most 5 % of all attempts, even if it fails as rarely as
+     * {@link #lowerBound} allows. Requires a failure.
      */
     public int passesNeeded() {
-        double chance = replays == 1 ? 1 / 3.0 : (double) failed / Math.max(replays, failed + 1);
-        return (int) Math.ceil(Math.log(0.05) / Math.log(1 - chance));
+        return (int) Math.ceil(Math.log(RISK) / Math.log1p(-lowerBound()));
     }
 
-    /** How many passes confirm a fix, as a sentence. */
+    /**
+     * The one-sided 95 % confidence bound of Clopper and Pearson: the chance of a failure at which so many failures, or
+     * more, have a probability of 5 %.
+     */
+    double lowerBound() {
+        double low = 0;
+        double high = 1;
+        while (high - low > PRECISION) {
+            double middle = (low + high) / 2;
+            if (1 - fewerFailures(middle) < RISK) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** The binomial probability of fewer failures. The terms are logarithms, since the first ones may underflow. */
+    private double fewerFailures(double chance) {
+        double sum = 0;
+        double term = replays * Math.log1p(-chance);
+        for (int count = 0; count < failed; count++) {
+            sum += Math.exp(term);
+            term += Math.log((replays - count) / (count + 1.0) * chance / (1 - chance));
+        }
+        return sum;
+    }
+
+    /** How many passes confirm a fix, as a sentence. Requires a failure. */
     public String advice() {
-        return (replays == 1
-                        ? "One pass proves little: if the failure recurs in 1 of 3"
-                        : "At a failure rate of " + failed + " in " + replays)
-                + " runs, a fix needs " + passesNeeded()
-                + (passesNeeded() == 1 ? " passing replay." : " passing replays.");
+        return String.format(
+                Locale.ROOT,
+                "A failure rate of %d in %d runs may be as low as %.2g %%, so a fix needs %d passing %s.",
+                failed,
+                replays,
+                100 * lowerBound(),
+                passesNeeded(),
+                passesNeeded() == 1 ? "replay" : "replays");
+    }
+
+    /** The chance that the next replay fails; one half if there was none. */
+    double estimate() {
+        return (failed + 0.5) / (replays + 1);
+    }
+
+    /** Returns the rate of one recorded replay. It has failed again only if it shows the symptom that it names. */
+    public static Rate of(Path run) throws IOException {
+        if (!new RecordedRun(run).verdict().isStoreFailure()) {
+            return NONE.and(Trials.Outcome.NO_FAILURE);
+        }
+        boolean isSame = FailureKind.isShownBy(RunInfo.read(run).symptom(), run);
+        return NONE.and(isSame ? Trials.Outcome.SAME_FAILURE : Trials.Outcome.OTHER_FAILURE);
+    }
+
+    public static Rate sum(List<Rate> rates) {
+        return rates.stream()
+                .reduce(
+                        NONE,
+                        (one, other) -> new Rate(
+                                one.failed + other.failed,
+                                one.otherwise + other.otherwise,
+                                one.replays + other.replays));
     }
 
     int missed() {

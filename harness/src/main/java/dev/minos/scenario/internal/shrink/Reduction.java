@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 public final class Reduction {
     private static final int MOST_SUSPECTS = 20;
     private static final int MOST_CHAINS = 3;
-    private static final int TRIES_OF_A_CHAIN = 4;
+
     private static final Duration SHORT = Duration.ofMillis(500);
 
     private final Oracle oracle;
@@ -90,8 +90,8 @@ public final class Reduction {
     }
 
     /**
-     * Steps that come instead of each other make sense only together, and their failure often takes luck. So the latest
-     * such chains are tried whole and several times, over the faults that the plan begins with for its whole length.
+     * Steps that come instead of each other make sense only together. So the latest
+     * such chains are tried whole, over the faults that the plan begins with for its whole length.
      */
     private boolean acceptChain(Candidate all, int suspects) throws IOException, InterruptedException, Trials.Stopped {
         List<Plan.Step> steps = all.plan().steps();
@@ -101,8 +101,7 @@ public final class Reduction {
         int background = steps.get(1).start() == Plan.Start.AT ? 1 : 0;
         List<Candidate> chains = new ArrayList<>();
         for (int end = steps.size(), first = end - 1; first >= background; first--) {
-            Plan.Start start = steps.get(first).start();
-            if (start == Plan.Start.AT || start == Plan.Start.THEN) {
+            if (all.beginsChain(first)) {
                 int from = first;
                 int to = end;
                 Candidate one = all.keeping(position -> position < background || (from <= position && position < to));
@@ -111,12 +110,9 @@ public final class Reduction {
             }
         }
         List<Candidate> latest = chains.subList(0, Math.min(chains.size(), MOST_CHAINS));
-        for (int round = 0; round < TRIES_OF_A_CHAIN; round++) {
-            for (Candidate one : latest) {
-                passed.remove(one);
-                if (accept(one)) {
-                    return true;
-                }
+        for (Candidate one : latest) {
+            if (accept(one)) {
+                return true;
             }
         }
         return false;
@@ -141,15 +137,6 @@ public final class Reduction {
     void removeAgain() throws IOException, InterruptedException, Trials.Stopped {
         passed.removeIf(candidate -> candidate.size() > 0);
         remove();
-    }
-
-    /** Tries each fault only once, or else all of them, without idle time. */
-    void dropRepetitions() throws IOException, InterruptedException, Trials.Stopped {
-        Candidate all = current();
-        List<String> lines =
-                all.plan().steps().stream().map(step -> step.fault().line()).toList();
-        Candidate once = all.keeping(position -> lines.indexOf(lines.get(position)) == position);
-        boolean ignored = accept(once.compact()) || accept(all.compact());
     }
 
     /** Removes faults until none can be removed. Idle time goes with them, unless the failure has proved to need it. */

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.internal.support.Threads;
-import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
@@ -18,13 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms a failure on fresh clusters, or shrinks and confirms it. {@link #confirm} and {@link #shrink} belong to one
+ * Makes a failure recur on fresh clusters, and shrinks it. {@link #replay}, {@link #confirm} and {@link #shrink} belong to one
  * thread and leave no cluster running; {@link #interrupt} may come from any, and ends them with the best result so far.
  */
 public final class Reproducer {
-    /** The rest of the time is for the replays. */
-    static final double SHARE_OF_TRIALS = 0.75;
-
     private final Originals originals;
     private final Sought sought;
     private final Workplace place;
@@ -64,7 +60,7 @@ public final class Reproducer {
     }
 
     private interface Work {
-        Shrinking.Result on(Shrinking shrinking, List<Candidate> forms) throws IOException, InterruptedException;
+        Shrinking.Result on(Shrinking shrinking) throws IOException, InterruptedException;
     }
 
     /** For a run of which only the faults are known. */
@@ -91,32 +87,17 @@ public final class Reproducer {
 
     /**
      * @param run the directory of the failed run
-     * @param earlier what ran on its cluster before it, in order. If the run does not fail alone, it is replayed after
-     *     their faults
+     * @param mayDelay whether a reproduction may delay the links between the nodes
      */
-    public static Reproducer of(Path run, FailureKind kind, List<Scenario> earlier, Workplace place)
-            throws IOException {
+    public static Reproducer of(Path run, FailureKind kind, boolean mayDelay, Workplace place) throws IOException {
         boolean hasLeader = place.setup().systems().reportsLeader();
-        return new Reproducer(Originals.of(new RunDirectory(run), kind, hasLeader, earlier), Sought.of(kind), place);
-    }
-
-    /** Returns the replay of a run, with what a fresh cluster needs to be as old as the run's was. */
-    public static Replay aged(RunDirectory run) throws IOException {
-        Replay replay = Replay.of(run);
-        Candidate faults = Originals.faults(replay.scenario());
-        Candidate aged = Aging.of(run, faults);
-        Scenario scenario = aged.equals(faults)
-                ? replay.scenario()
-                : Originals.of(replay.scenario(), replay.seed())
-                        .with(replay.scenario().name(), aged);
-        return new Replay(
-                scenario, replay.unbroken(), replay.seed(), replay.packets(), replay.verdicts(), replay.outcome());
+        return new Reproducer(Originals.of(new RunDirectory(run), kind, hasLeader, mayDelay), Sought.of(kind), place);
     }
 
     /** The run up to its violation, not yet replayed. */
     public Reproduction original() {
         return new Reproduction(
-                scenario(originals.scenario().name(), originals.likeliest()), Rate.NONE, false, false, false);
+                scenario(originals.scenario().name(), originals.untried()), Rate.NONE, false, false, false);
     }
 
     /** The faults that were active at or just before the violation, a line each. */
@@ -133,31 +114,36 @@ public final class Reproducer {
     }
 
     /**
-     * Replays the run without any fault, and if that passes, with those that began before its violation.
+     * Replays the scenario as it is.
+     *
+     * @throws IOException if not even one run could be made
+     */
+    public Reproduction replay(Budget budget) throws IOException, InterruptedException {
+        return within(budget, 0, originals.scenario().name(), shrinking -> shrinking.replay(originals.untried()));
+    }
+
+    /**
+     * A scenario that reproduces the failure often; at worst the original, with a rate of zero.
      *
      * @throws IOException if not even one run could be made
      */
     public Reproduction confirm(Budget budget) throws IOException, InterruptedException {
-        return within(budget, originals.scenario().name(), Shrinking::confirm);
+        return within(budget, 0, originals.scenario().name(), shrinking -> shrinking.reproduce(originals.forms()));
     }
 
-    /**
-     * The smallest scenario that reproduces the failure; at worst the original, with a rate of zero.
-     *
-     * @throws IOException if not even one run could be made
-     */
+    /** The same, but as small as the budget allows. */
     public Reproduction shrink(Budget budget) throws IOException, InterruptedException {
         return within(
                 budget,
+                budget.candidates(),
                 originals.scenario().name() + "-shrunk",
-                (shrinking, forms) -> shrinking.shrink(forms, originals.suspects()));
+                shrinking -> shrinking.reproduce(originals.forms()));
     }
 
-    private Reproduction within(Budget budget, String name, Work work) throws IOException, InterruptedException {
-        long late = System.nanoTime() + (long) (budget.time().toNanos() * SHARE_OF_TRIALS);
+    private Reproduction within(Budget budget, int candidates, String name, Work work)
+            throws IOException, InterruptedException {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Threads.named("shrink-budget"));
-        try (ClusterTrials trials = new ClusterTrials(
-                candidate -> scenario(name, candidate), sought, place, () -> System.nanoTime() - late > 0)) {
+        try (ClusterTrials trials = new ClusterTrials(candidate -> scenario(name, candidate), sought, place, budget)) {
             current = trials;
             if (interrupted) {
                 trials.stop();
@@ -166,14 +152,18 @@ public final class Reproducer {
                     timer.schedule(trials::stopOnceConfirmed, budget.time().toNanos(), TimeUnit.NANOSECONDS);
             Future<?> unused = timer.schedule(
                     trials::stop, budget.time().plus(budget.overtime()).toNanos(), TimeUnit.NANOSECONDS);
-            Shrinking shrinking = new Shrinking(trials, budget.replays(), budget.candidates());
-            Shrinking.Result result = work.on(shrinking, originals.forms());
+            if (sought.isWrongData()) {
+                Future<?> periodic = timer.scheduleWithFixedDelay(
+                        () -> trials.limitFinalChecks(originals.patience()), 1, 1, TimeUnit.SECONDS);
+            }
+            Shrinking shrinking = new Shrinking(trials, budget.replays(), candidates);
+            Shrinking.Result result = work.on(shrinking);
             return new Reproduction(
                     scenario(
                             name,
                             result.isReproduced() || result.rate().replays() > 0
                                     ? result.candidate()
-                                    : originals.likeliest()),
+                                    : originals.untried()),
                     result.rate(),
                     result.minimal(),
                     result.isReproduced(),

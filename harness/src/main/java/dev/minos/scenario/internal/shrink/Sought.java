@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The failure to reproduce.
  *
  * @param modes those whose violation it is; empty for another failure
  * @param isWrongData whether clients see it, so that a run need not wait for a cluster that does not recover
+ * @param symptom its key; null if it has none
  */
-public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion) {
+public record Sought(
+        Set<String> modes, boolean isWrongData, @Nullable String symptom, Criterion criterion) {
 
     /** Whether a run shows it. */
     public interface Criterion {
@@ -32,6 +35,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
         return new Sought(
                 mode == null ? Set.of() : Set.of(mode),
                 kind.isWrongData(),
+                kind.key(),
                 result -> kind.recursIn(FailureKind.shownBy(result.directory())));
     }
 
@@ -48,6 +52,7 @@ public record Sought(Set<String> modes, boolean isWrongData, Criterion criterion
         return ScenarioBuilder.of(scenario, draft -> {
             draft.expectations = relaxed;
             draft.evidence = List.of();
+            draft.symptom = symptom;
             if (!modes.isEmpty() && !scenario.stopAt().isEmpty()) {
                 draft.stopAt = reads;
             } else if (modes.isEmpty() && isWrongData && scenario.generated()) {

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,12 +12,12 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Timing;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans with triggers and roles. */
 final class CandidateTest {
@@ -27,7 +28,7 @@ final class CandidateTest {
     void aChainShrinksToTheStepsThatAreNeeded() throws Exception {
         Originals originals = Originals.of(
                 episode("5s +1s pause follower-2", "then 20ms " + KILL, AGAIN, "then 0s +1s isolate others"), 1);
-        Reduction reduction = new Reduction(originals.forms().get(0), candidate -> {
+        Reduction reduction = new Reduction(originals.forms().whole(), candidate -> {
             assertFalse(candidate.waitsInVain());
             Scenario scenario = originals.with("smaller", candidate);
             assertEquals(scenario, ScenarioFile.parse("s.yaml", ScenarioYaml.text(scenario)));
@@ -41,14 +42,43 @@ final class CandidateTest {
         assertEquals(Timing.AS_PLANNED, smallest.timing().time());
     }
 
-    @ParameterizedTest
-    @CsvSource({"1s +1s unsync-drop n1, 3", "1s +1s pause n1, 1", "1s +1s on file fsync: unsync-drop it, 1"})
-    void onlyAPowerFailureAtAFixedTimeIsRepeated(String step, int steps) {
+    @Test
+    void theCutKeepsWholeChainsNearTheEvidenceOverAShorterBackground() {
+        List<String> lines = new ArrayList<>(List.of("0s +60s slow all>all 10ms"));
+        for (int node = 1; node <= 6; node++) {
+            lines.add((node == 1 ? "" : "then ") + "100ms +1s on write within 1s: isolate it");
+            lines.add("instead 0s +1s on new-leader within 1s: pause n" + node);
+            lines.add("with 0s +1s kill n" + node);
+        }
+        Plan cut = new Candidate(Plan.parse(lines), Duration.ZERO).nearest(14).plan();
         assertEquals(
-                steps,
-                new Candidate(Plan.parse(List.of(step)), Duration.ZERO)
-                        .repeatedIfLucky()
-                        .size());
+                List.of(
+                        "slow all>all 10ms",
+                        "isolate it",
+                        "pause n3",
+                        "kill n3",
+                        "isolate it",
+                        "pause n4",
+                        "kill n4",
+                        "isolate it",
+                        "pause n5",
+                        "kill n5"),
+                cut.steps().stream().map(step -> step.fault().line()).toList());
+        assertTrue(cut.length().toSeconds() < 6, cut.lines()::toString);
+    }
+
+    @Test
+    void aWidenedScenarioSurvivesItsFile() {
+        Originals originals = Originals.of(episode("1s " + KILL, AGAIN), 1);
+        Scenario widened = originals.with(
+                "wide",
+                originals.untried().widened(EnumSet.allOf(Widening.class)).inRounds(7));
+        assertEquals(widened, ScenarioFile.parse("s.yaml", ScenarioYaml.text(widened)));
+        assertEquals(
+                List.of("0s +1530ms slow all>all 20ms", "1s " + KILL, AGAIN),
+                widened.plan().lines());
+        assertEquals(7, widened.rounds());
+        assertTrue(widened.workload().timeout().compareTo(widened.plan().length()) > 0);
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shrinks failures that show only by chance, on a simulated clock with two minutes. */
 final class ChanceTest {
@@ -31,6 +33,8 @@ final class ChanceTest {
         private final Random random;
         private final Set<String> needed;
         private final double chance;
+        private double chanceIfDelayed;
+        private Duration failure = Duration.ZERO;
         private Duration spent = Duration.ZERO;
         private boolean isWarm;
         private int runs;
@@ -39,39 +43,50 @@ final class ChanceTest {
             this.random = random;
             this.needed = needed;
             this.chance = chance;
+            this.chanceIfDelayed = chance;
+        }
+
+        private double chanceOfARound(Candidate candidate) {
+            boolean hasAll = candidate.plan().steps().stream()
+                    .map(step -> step.fault().line())
+                    .toList()
+                    .containsAll(needed);
+            return !hasAll ? 0 : candidate.widenings().contains(Widening.DELAYED_LINKS) ? chanceIfDelayed : chance;
         }
 
         double chanceOf(Candidate candidate) {
-            List<String> faults = candidate.plan().steps().stream()
-                    .map(step -> step.fault().line())
-                    .toList();
-            long rounds = needed.stream()
-                    .mapToLong(fault -> faults.stream().filter(fault::equals).count())
-                    .min()
-                    .orElseThrow();
-            return 1 - Math.pow(1 - chance, (double) rounds);
+            return 1 - Math.pow(1 - chanceOfARound(candidate), candidate.rounds());
         }
 
         @Override
-        public Outcome warm(Candidate candidate) throws Stopped {
-            spent = spent.plus(candidate.time()).plus(OVERHEAD.multipliedBy(isWarm ? 1 : 2));
+        public Trial warm(Candidate candidate) throws Stopped {
+            int rounds = 0;
+            boolean hasFailed = false;
+            while (!hasFailed && rounds < candidate.rounds()) {
+                rounds++;
+                hasFailed = random.nextDouble() < chanceOfARound(candidate);
+            }
+            Duration time = candidate.time().multipliedBy(rounds);
+            Duration whole = time.plus(OVERHEAD.multipliedBy(isWarm ? 1 : 2));
+            spent = spent.plus(whole);
             if (spent.compareTo(BUDGET) > 0) {
                 throw new Stopped();
             }
             runs++;
-            isWarm = random.nextDouble() >= chanceOf(candidate);
-            return isWarm ? Outcome.NO_FAILURE : Outcome.SAME_FAILURE;
+            isWarm = !hasFailed;
+            failure = hasFailed ? whole : failure;
+            return new Trial(hasFailed ? Outcome.SAME_FAILURE : Outcome.NO_FAILURE, rounds, time);
         }
 
         @Override
-        public Outcome fresh(Candidate candidate) throws Stopped {
+        public Trial fresh(Candidate candidate) throws Stopped {
             isWarm = false;
             return warm(candidate);
         }
 
         @Override
         public boolean isLate() {
-            return spent.toMillis() > BUDGET.toMillis() * Reproducer.SHARE_OF_TRIALS;
+            return spent.plus(failure.multipliedBy(5)).compareTo(BUDGET) > 0;
         }
     }
 
@@ -83,6 +98,19 @@ final class ChanceTest {
         Tendency.assertForMostSeeds(
                 new Tendency("dense episodes", ChanceTest::aDenseEpisodeShrinksToAFewFaults),
                 new Tendency("three faults", ChanceTest::oneFaultOfThreeIsEnough));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.9, 0.9", "0.7, 0.7", "0.5, 0.5", "0.3, 0.3", "0.15, 0.15", "0.15, 0", "0.01, 0.3"})
+    void aReproductionFailsInNineRunsOfTen(double chance, double chanceIfDelayed) throws Exception {
+        Random random = new Random(1);
+        double sum = 0;
+        for (int i = 0; i < SMALL_FAILURES; i++) {
+            Simulation trials = new Simulation(random, Set.of(fault(3), fault(5)), chance);
+            trials.chanceIfDelayed = chanceIfDelayed;
+            sum += shrink(8, 8, trials).chance();
+        }
+        assertTrue(sum / SMALL_FAILURES >= 0.9, "the mean chance is " + sum / SMALL_FAILURES);
     }
 
     private static void aDenseEpisodeShrinksToAFewFaults(long seed) throws Exception {
@@ -126,7 +154,11 @@ final class ChanceTest {
                         (i % 5 == 3 ? "with 0s +200ms on new-leader within 1s: " : i * 250 + "ms +200ms ") + fault(i))
                 .toList());
         Candidate result = new Shrinking(trials, 3, 50)
-                .shrink(List.of(new Candidate(plan, Duration.ZERO)), suspects)
+                .reproduce(new Forms(
+                        new Candidate(plan, Duration.ZERO),
+                        suspects,
+                        List.of(Set.of(Widening.DELAYED_LINKS)),
+                        List.of()))
                 .candidate();
         return new Shrunk(result.size(), trials.chanceOf(result), trials.runs);
     }

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.fault.Plan;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.FailureKind;
@@ -70,7 +71,7 @@ final class OnsetTest {
         List.of(1, 10, 20, 30).forEach(second -> fault("pause n1", second));
         Originals originals = read(10, 40, 2, "1s +1s pause n1");
         assertEquals(4, lines(originals).size());
-        assertEquals(2, originals.suspects());
+        assertEquals(2, originals.forms().suspects());
         assertEquals(List.of("at 10.0 s: pause n1"), originals.nearest());
     }
 
@@ -87,40 +88,54 @@ final class OnsetTest {
         FailureKind kind = FailureKind.shownBy(run).get(0);
         for (String line : List.of("", "stop-at-violation: true\n")) {
             Files.writeString(run.resolve("scenario.yaml"), line, StandardOpenOption.APPEND);
-            Originals originals = Originals.of(new RunDirectory(run), kind, false, List.of());
+            Originals originals = Originals.of(new RunDirectory(run), kind, false, false);
             assertEquals(Set.of(), Sought.of(kind).only(originals.scenario()).stopAt());
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"0, snapshot, 0, false", "300, log, 6, false", "300, snapshot, 6, true", "9000, other, 20, false"})
-    void aReplayMakesUpForTheAgeOfItsCluster(int writes, String damaged, int seconds, boolean waits)
-            throws IOException {
-        Files.writeString(run.resolve("faults.jsonl"), """
-                {"time":1,"id":1,"phase":"installed","fault":"unsync-drop n1","intent":"unsync-drop n1","nodes":["n1"],"evidence":{"n1":"lost 1 page, in '%s'"}}
-                """.formatted(damaged));
-        read(3, 4, 2, "0s +1s unsync-drop n1", "then 9s +1s pause n1");
-        Path verdict = run.resolve("verdict.json");
-        Files.writeString(
-                verdict,
-                "{\"reached\":{\"counts\":{\"write\":100}},"
-                        + Files.readString(verdict).substring(1));
+    @CsvSource({"0, 1", "300, 3"})
+    void aFindingOfAnOldClusterHasRoundsEvenBeforeItsReplays(int writes, int rounds) throws IOException {
+        fault("pause n1", 1);
+        read(3, 4, 2, "1s +1s pause n1", "then 9s +1s kill n1");
         Files.writeString(run.resolve("run.json"), "{\"seed\":1,\"ended\":2000000000}");
-        Files.writeString(run.resolve("file-steps.json"), "{\"write log following start\":{\"count\":9}}");
-        new ClusterAge(writes, List.of("rename log", "rename snapshot")).write(run);
+        new ClusterAge(writes, List.of()).write(run);
+        assertEquals(rounds, originals(false).untried().rounds());
+    }
 
-        Originals originals =
-                Originals.of(new RunDirectory(run), FailureKind.shownBy(run).get(0), false, List.of());
-        for (Scenario aged : List.of(
-                originals.with("a", originals.likeliest()),
-                Reproducer.aged(new RunDirectory(run)).scenario())) {
-            assertEquals(seconds, aged.timing().warmUp().toSeconds());
-            assertEquals(waits, aged.plan().lines().get(0).contains("on file rename snapshot after 200ms"));
-        }
+    @Test
+    void theEarlierEpisodesComeFromTheRunsDirectory() throws IOException {
+        fault("pause n1", 1);
+        Scenario earlier =
+                read(3, 4, 2, "1s +1s pause n1").scenario().following("earlier", Plan.parse(List.of("0s +1s kill n2")));
+        assertEquals(List.of(), originals(false).forms().lastResorts());
+        EarlierEpisodes.write(run, List.of(earlier));
+        assertEquals(
+                List.of("kill n2", "pause n1"),
+                originals(false).forms().lastResorts().get(0).plan().steps().stream()
+                        .map(step -> step.fault().line())
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"proxy, 3, true, true", "proxy, 3, false, false", "proxy, 1, true, false", "untouched, 3, true, false"})
+    void linksAreDelayedOnlyWhereThatIsPossibleAndAllowed(String network, int nodes, boolean mayDelay, boolean delays)
+            throws IOException {
+        fault("pause n1", 1);
+        read(3, 4, 2, "1s +1s pause n1");
+        Files.writeString(
+                run.resolve("run.json"), "{\"seed\":1,\"network\":\"%s\",\"nodes\":%d}".formatted(network, nodes));
+        assertEquals(
+                delays,
+                originals(mayDelay).forms().widenings().stream().anyMatch(set -> set.contains(Widening.DELAYED_LINKS)));
+    }
+
+    private Originals originals(boolean mayDelay) throws IOException {
+        return Originals.of(new RunDirectory(run), FailureKind.shownBy(run).get(0), false, mayDelay);
     }
 
     private static List<String> lines(Originals originals) {
-        return originals.forms().get(0).plan().lines();
+        return originals.forms().whole().plan().lines();
     }
 
     private void fault(String line, int second) {
@@ -167,6 +182,6 @@ final class OnsetTest {
                 expect: {consistent: linearizable}
                 """.formatted(
                         Stream.of(plan).collect(Collectors.joining("', '", "'", "'"))));
-        return Originals.of(new RunDirectory(run), FailureKind.shownBy(run).get(0), false, List.of());
+        return originals(false);
     }
 }

@@ -80,7 +80,7 @@ final class ReproducerTest {
         Reproducer reproducer = new Reproducer(
                 ScenarioFile.read(file),
                 1,
-                new Sought(Set.of(), false, run -> run.operations() > 0),
+                new Sought(Set.of(), false, null, run -> run.operations() > 0),
                 new Reproducer.Workplace(setup, directory.resolve("runs"), line -> {}));
 
         Reproduction result =

@@ -40,16 +40,14 @@ final class ShrinkingTest {
         }
 
         @Override
-        public Outcome warm(Candidate candidate) {
-            if (fails.test(candidate, leader)) {
-                leader = random.nextInt(3);
-                return Outcome.SAME_FAILURE;
-            }
-            return Outcome.NO_FAILURE;
+        public Trial warm(Candidate candidate) {
+            boolean hasFailed = fails.test(candidate, leader);
+            leader = hasFailed ? random.nextInt(3) : leader;
+            return trial(candidate, hasFailed);
         }
 
         @Override
-        public Outcome fresh(Candidate candidate) {
+        public Trial fresh(Candidate candidate) {
             leader = random.nextInt(3);
             return warm(candidate);
         }
@@ -58,6 +56,14 @@ final class ShrinkingTest {
         public boolean isLate() {
             return false;
         }
+    }
+
+    private static Trials.Trial trial(Candidate candidate, boolean fails) {
+        int rounds = fails ? 1 : candidate.rounds();
+        return new Trials.Trial(
+                fails ? Trials.Outcome.SAME_FAILURE : Trials.Outcome.NO_FAILURE,
+                rounds,
+                candidate.time().multipliedBy(rounds));
     }
 
     /** The table says of every subset whether it fails, and need not be monotone. */
@@ -91,28 +97,22 @@ final class ShrinkingTest {
     void aFailureWithoutFaultsIsTriedFirstAndReported() throws Exception {
         List<Integer> sizes = new ArrayList<>();
         Clusters always = new Clusters(1, (candidate, leader) -> sizes.add(candidate.size()));
-        Shrinking confirming = new Shrinking(always, 3, 1000);
+        Shrinking confirming = new Shrinking(always, 3, 0);
         assertEquals(
-                Candidate.NO_FAULT, confirming.confirm(List.of(isolations(3))).candidate());
+                Candidate.NO_FAULT,
+                confirming.reproduce(Forms.of(isolations(3))).candidate());
         assertTrue(confirming.failsWithoutFaults());
         assertEquals(Candidate.NO_FAULT, shrink(3, always).candidate());
         assertEquals(Set.of(0), Set.copyOf(sizes));
 
-        Shrinking needingOne = new Shrinking(new Clusters(1, (candidate, leader) -> candidate.size() > 0), 3, 1000);
-        assertEquals(isolations(3), needingOne.confirm(List.of(isolations(3))).candidate());
+        Shrinking needingOne = new Shrinking(new Clusters(1, (candidate, leader) -> candidate.size() > 0), 3, 0);
+        assertEquals(
+                isolations(3), needingOne.reproduce(Forms.of(isolations(3))).candidate());
         assertFalse(needingOne.failsWithoutFaults());
     }
 
     @Test
-    void repeatedFaultsGoInOneStep() throws Exception {
-        Plan plan = Plan.parse(List.of("1s +1s isolate n0", "3s +1s isolate n1", "9s +1s isolate n0"));
-        Reduction reduction = new Reduction(new Candidate(plan, Duration.ZERO), candidate -> true);
-        reduction.dropRepetitions();
-        assertEquals(plan.lines().subList(0, 2), reduction.current().plan().lines());
-    }
-
-    @Test
-    void aChainIsTriedWholeOverItsBackgroundAndAgainAfterItHasPassed() throws Exception {
+    void aChainIsTriedWholeOverItsBackground() throws Exception {
         List<String> lines = new ArrayList<>(List.of("0s +5s slow all>all 10ms"));
         for (String node : List.of("n0", "n1", "n2")) {
             lines.add((lines.size() == 1 ? "100ms" : "then 100ms") + " +1s on leader within 1s: isolate it");
@@ -123,9 +123,9 @@ final class ShrinkingTest {
             List<String> faults = candidate.plan().steps().stream()
                     .map(step -> step.fault().line())
                     .toList();
-            boolean isSecondTry = tried.contains(faults);
+
             tried.add(faults);
-            return isSecondTry && faults.contains("pause n1");
+            return faults.contains("pause n1");
         });
 
         assertTrue(reduction.guess(lines.size()));
@@ -133,16 +133,16 @@ final class ShrinkingTest {
     }
 
     @Test
-    void repetitionNeverMakesAPlanLongerThanItsOriginal() throws Exception {
+    void whatFailsOnlyOnAWarmClusterIsNotTheResult() throws Exception {
         Shrinking.Result result = shrink(7, new Trials() {
             @Override
-            public Outcome warm(Candidate candidate) {
-                return candidate.size() >= 4 ? Outcome.SAME_FAILURE : Outcome.NO_FAILURE;
+            public Trial warm(Candidate candidate) {
+                return trial(candidate, candidate.size() >= 4);
             }
 
             @Override
-            public Outcome fresh(Candidate candidate) {
-                return candidate.size() >= 7 ? Outcome.SAME_FAILURE : Outcome.NO_FAILURE;
+            public Trial fresh(Candidate candidate) {
+                return trial(candidate, candidate.size() >= 7);
             }
 
             @Override
@@ -157,7 +157,9 @@ final class ShrinkingTest {
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
         assertEquals(
-                new Shrinking.Result(isolations(3), new Rate(0, 0, result.rate().replays()), false, false), result);
+                new Shrinking.Result(
+                        isolations(3).inRounds(4), new Rate(0, 0, result.rate().replays()), false, false),
+                result);
     }
 
     @Test
@@ -211,7 +213,7 @@ final class ShrinkingTest {
     }
 
     private static Shrinking.Result shrink(int size, Trials trials) throws Exception {
-        return new Shrinking(trials, 3, 1000).shrink(List.of(isolations(size)), size);
+        return new Shrinking(trials, 3, 1000).reproduce(Forms.of(isolations(size)));
     }
 
     private static Candidate isolations(int size) {

@@ -45,7 +45,7 @@ public record Change(Kind kind, String sentence) {
         for (Digest later : after) {
             List<String> lacks = before.stream()
                     .filter(one -> one.run().judgement().isStoreFailure())
-                    .map(one -> one.faultsMissingIn(later))
+                    .map(one -> lackedBy(later, one))
                     .min(Comparator.comparingInt(List::size))
                     .orElse(List.of());
             if (lacks.isEmpty() || later.run().judgement().conclusion() != Conclusion.EXPECTED) {
@@ -54,7 +54,13 @@ public record Change(Kind kind, String sentence) {
                 missing.addAll(lacks);
             }
         }
-        Change change = of(before.stream().map(one -> one.run().judgement()).toList(), comparable);
+        // The same rate as 'minos replay' printed. The run that led to the replays was chosen because it had failed.
+        Rate rate = Rate.sum(before.stream()
+                .filter(one -> one.run().info().suite().equals("replay")
+                        && Rate.counts(one.run().judgement()))
+                .map(Digest::recurrence)
+                .toList());
+        Change change = of(before.stream().map(one -> one.run().judgement()).toList(), rate, comparable);
         String note = "The faults differ: " + Formats.count(after.size() - comparable.size(), "later run")
                 + " passed without '" + Formats.visible(String.join("', '", missing), 200) + "', which shows no fix.";
         return missing.isEmpty()
@@ -62,24 +68,35 @@ public record Change(Kind kind, String sentence) {
                 : new Change(change.kind, comparable.isEmpty() ? note : change.sentence + " " + note);
     }
 
-    public static Change of(List<RunVerdict> earlier, List<RunVerdict> later) {
-        // The same rate as 'minos replay' printed.
+    private static List<String> lackedBy(Digest later, Digest failed) {
+        int rounds = failed.run().info().rounds();
+        return later.run().info().rounds() < rounds ? List.of("rounds: " + rounds) : failed.faultsMissingIn(later);
+    }
+
+    /** @param rate that of the replays among the earlier runs */
+    public static Change of(List<RunVerdict> earlier, Rate rate, List<RunVerdict> later) {
         List<RunVerdict> before = earlier.stream().filter(Rate::counts).toList();
         List<RunVerdict> after = later.stream().filter(Rate::counts).toList();
         List<RunVerdict> failures =
                 before.stream().filter(RunVerdict::isStoreFailure).toList();
-        Rate rate = new Rate(failures.size(), 0, before.size());
+
         long failed = after.stream().filter(RunVerdict::isStoreFailure).count();
         long passed = after.stream().filter(run -> passes(run, failures)).count();
         boolean wasGood = failures.isEmpty() && before.stream().anyMatch(run -> passes(run, failures));
-        String counts = "Failed runs: " + rate.failed() + " of " + before.size() + " before, " + failed + " of "
-                + after.size() + " after.";
+        String counts = "Failed runs: " + failures.size() + " of " + before.size() + " before"
+                + (rate.otherwise() == 0 ? "" : " (" + rate.otherwise() + " in another way than the original)") + ", "
+                + failed + " of " + after.size() + " after.";
         if (failed > 0) {
             return new Change(wasGood ? Kind.REGRESSED : Kind.FAILING, counts);
         } else if (passed == 0) {
             return new Change(Kind.UNDECIDED, counts + " No later run passed with the same expectations.");
         } else if (failures.isEmpty()) {
             return new Change(Kind.NO_FAILURE, counts);
+        } else if (rate.failed() == 0) {
+            return new Change(
+                    Kind.UNDECIDED,
+                    counts
+                            + " No earlier replay has shown the failure, so the passes may be luck. Replay it before the change.");
         }
         return new Change(
                 passed < rate.passesNeeded() ? Kind.UNCONFIRMED : Kind.FIXED,

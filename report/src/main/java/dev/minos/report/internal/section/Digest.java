@@ -7,6 +7,7 @@ import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.shrink.Rate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ public record Digest(
         List<String> labels,
         double seconds,
         int[] answered,
-        List<FaultWindow> faults) {
+        List<FaultWindow> faults,
+        Rate recurrence) {
     /** Slices of the curve of answers. */
     private static final int SLICES = 60;
 
@@ -38,7 +40,8 @@ public record Digest(
                 traffic.labels(),
                 run.servedSeconds(),
                 answered(run),
-                FaultWindow.struck(runDirectory));
+                FaultWindow.struck(runDirectory),
+                Rate.of(runDirectory));
     }
 
     /** Returns the faults that struck less often in the other run, or for less than half as long. A role may fall to another node there. */

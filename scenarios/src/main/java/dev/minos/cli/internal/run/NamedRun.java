@@ -1,11 +1,10 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
-import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
 import java.io.File;
@@ -13,16 +12,16 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The recorded run that a command repeats, and the system on which it does so; a mixin of commands. */
 final class NamedRun {
     private static final Pattern SYSTEM_FILE = Pattern.compile("--system[= ]((?:(?! --).)+?\\.(?i:ya?ml))(?= |$)");
+
+    private static final Pattern BELOW_HERE = Pattern.compile("\\{here}/([^\\s'\",:;\\]{}*]+)(?![^\\s'\",:;\\]}])");
 
     @Option(
             names = "--system",
@@ -35,8 +34,9 @@ final class NamedRun {
         return system;
     }
 
-    Place place(RunDirectory run, ComposeOptions compose) throws IOException {
+    Place place(RunDirectory run, ComposeOptions compose, PrintWriter terminal) throws IOException {
         if (system == null) {
+            requirePaths(run, terminal);
             return Places.ofRun(run, compose.files(), compose.nodes());
         }
         Place place = Places.ofRun(run, Places.of(system), compose.files(), compose.nodes());
@@ -58,25 +58,27 @@ final class NamedRun {
         }
     }
 
-    static Replay of(Path run) throws IOException {
-        if (!Files.isDirectory(run)) {
-            throw new UsageException("There is no run " + run + ".");
+    /** A system file names the store's files from the directory in which Minos is started, which may be another now. */
+    private static void requirePaths(RunDirectory run, PrintWriter terminal) throws IOException {
+        String then = RunInfo.read(run.path()).directory();
+        if (!Files.exists(run.system()) || then.equals(System.getProperty("user.dir"))) {
+            return;
         }
-        if (!Replay.isRun(run)) {
-            throw new UsageException(run + " is not the directory of a single run." + inside(run));
-        }
-        RunFiles.lines(new RunDirectory(run).faults()); // Reports a damaged line as unreadable input, with its number.
-        return Reproducer.aged(new RunDirectory(run));
-    }
-
-    /** The runs of a suite, for those who named the suite. */
-    private static String inside(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            List<String> runs = entries.filter(Replay::isRun)
-                    .map(path -> path.getFileName().toString())
-                    .sorted()
-                    .toList();
-            return runs.isEmpty() ? "" : " It contains " + String.join(", ", runs) + ".";
+        for (String path : BELOW_HERE
+                .matcher(Files.readString(run.system()))
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .toList()) {
+            if (new File(path).exists()) {
+                continue;
+            }
+            String lack = "system file names {here}/" + path + ", which is not in the working directory";
+            if (!then.isEmpty() && new File(then, path).exists()) {
+                throw new UsageException("The run's " + lack + ". Run the command in " + then + ".");
+            }
+            // The store may be meant to create it.
+            terminal.println("system   the run's " + lack);
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -29,11 +29,13 @@ import picocli.CommandLine.Parameters;
 /** {@code minos replay}. */
 @Command(
         name = "replay",
-        description = "Replay a recorded run with the same clients, and the same faults at the same times.")
+        description = "Replay a recorded run with the same clients and faults, or a finding with its own scenario.")
 public final class ReplayCommand extends Subcommand {
     private static final int MOST_TIMES = 1000;
 
-    @Parameters(paramLabel = "RUN", description = "Directory of a single run.")
+    @Parameters(
+            paramLabel = "RUN",
+            description = "Directory of a single run or of a finding, or a finding's file in it.")
     private Path run = Path.of("");
 
     @Option(
@@ -46,7 +48,7 @@ public final class ReplayCommand extends Subcommand {
     @Option(
             names = "--before",
             paramLabel = "DIR",
-            description = "Replays from before a fix, for the comparison that is offered at the end. Default: RUN.")
+            description = "Replays from before a fix, for the comparison that is offered at the end.")
     private @Nullable Path before;
 
     @Mixin
@@ -61,20 +63,27 @@ public final class ReplayCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         OptionValues.within("--times", times, 1, MOST_TIMES);
-        Replay replay = NamedRun.of(run);
+        RecordedFailure failure = RecordedFailure.of(run);
+        Replay replay = failure.replay();
         if (replay.unbroken() && !replay.outcome().equals(Conclusion.VIOLATED.text())) {
             throw new UsageException("None of the faults of " + run
                     + " took effect, so there is nothing to replay; to try again: minos run "
-                    + new RunDirectory(run).scenario());
+                    + failure.run().scenario());
         }
-        Place place = named.place(new RunDirectory(run), compose);
+        Place place = named.place(failure.run(), compose, spec.commandLine().getErr());
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
             return Relaunch.call(spec);
         }
-        named.noteChange(new RunDirectory(run), spec.commandLine().getErr());
+        named.noteChange(failure.run(), spec.commandLine().getErr());
+        if (failure.finding() != null) {
+            spec.commandLine().getOut().println("scenario " + failure.finding());
+        }
         // Either may be runs/latest, which is about to move.
         Path original = pinned(run);
-        Path baseline = before == null ? original : pinned(before);
+        if (before != null && !Files.exists(before.resolve("suite.json")) && !Replay.isRun(before)) {
+            throw new UsageException("There is no run " + before + ".");
+        }
+        Path baseline = before == null ? null : pinned(before);
         Running.Style style = Running.Style.plain(Links.of(replay));
         List<RunResult> results = new Running(spec, place, replay.seed(), out.path(), style)
                 .closingWith(begun -> conclude(replay, original, baseline, begun))
@@ -83,14 +92,12 @@ public final class ReplayCommand extends Subcommand {
     }
 
     private static Path pinned(Path directory) throws IOException {
-        if (!Files.exists(directory.resolve("suite.json")) && !Replay.isRun(directory)) {
-            throw new UsageException("There is no run " + directory + ".");
-        }
         Path real = directory.toRealPath();
         return real.equals(directory.toAbsolutePath()) ? directory : real;
     }
 
-    private void conclude(Replay replay, Path original, Path baseline, List<RunResult> begun) {
+    private void conclude(Replay replay, Path original, @Nullable Path baseline, List<RunResult> begun)
+            throws IOException {
         PrintWriter terminal = spec.commandLine().getOut();
         List<RunResult> results = begun.stream()
                 .filter(result -> Rate.counts(RunVerdict.of(result)))
@@ -109,20 +116,30 @@ public final class ReplayCommand extends Subcommand {
             return;
         }
         Path replays = Objects.requireNonNull(results.get(0).directory().getParent());
-        Rate rate = new Rate(NextSteps.failed(results).size(), 0, results.size());
+        List<Rate> rates = new ArrayList<>();
+        for (RunResult result : results) {
+            rates.add(Rate.of(result.directory()));
+        }
+        Rate rate = Rate.sum(rates);
+        NextSteps next = new NextSteps(terminal, out.path());
+        String system = named.system();
+        String onSystem = system == null ? "" : " --system " + ReplayLine.word(Path.of(system));
         if (rate.failed() > 0) {
-            String system = named.system();
             terminal.println(rate.advice() + " After the fix, run:");
-            terminal.println("confirm  " + new NextSteps(terminal, out.path()).command("replay", original) + " --times "
-                    + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays)
-                    + (system == null ? "" : " --system " + ReplayLine.word(Path.of(system))));
+            terminal.println("confirm  " + next.command("replay", original) + " --times "
+                    + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays) + onSystem);
+        } else if (baseline == null) {
+            terminal.println(
+                    "No replay has shown the failure, so passes cannot show a fix. On the unchanged store, raise --times.");
         } else if (results.stream().anyMatch(result -> result.conclusion() == Conclusion.EXPECTED)) {
-            if (before == null) {
-                terminal.println(
-                        "If the store is unchanged, raise --times until a replay fails: these passes show no fix.");
-            }
             terminal.println("A replay can pass by luck. The comparison says whether enough have passed:");
             terminal.println("compare  " + ReplayLine.command("report", baseline) + " " + ReplayLine.word(replays));
+        }
+        if (baseline == null
+                && rate.failed() < rate.replays()
+                && replay.scenario().rounds() == 1) {
+            terminal.println("This looks for a scenario that fails more often:");
+            terminal.println("shrink   " + next.command("shrink", original) + onSystem);
         }
     }
 }

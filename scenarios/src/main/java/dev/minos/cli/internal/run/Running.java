@@ -37,7 +37,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -53,7 +52,7 @@ final class Running {
     private final Style style;
     private final Terminal people;
     private final PrintWriter terminal;
-    private @Nullable Consumer<List<RunResult>> closing;
+    private @Nullable Closing closing;
     private Engine engine = Engine.AUTO;
 
     /**
@@ -69,6 +68,11 @@ final class Running {
         }
     }
 
+    /** Prints the last lines, given the runs that began. */
+    interface Closing {
+        void accept(List<RunResult> begun) throws IOException;
+    }
+
     Running(CommandSpec spec, Place place, long seed, Path out, Style style) {
         this.spec = spec;
         this.place = place;
@@ -82,7 +86,7 @@ final class Running {
     }
 
     /** Replaces the next steps at the end of the output. After Ctrl-C, the process ends before {@link #perform} returns. */
-    Running closingWith(Consumer<List<RunResult>> lastLines) {
+    Running closingWith(Closing lastLines) {
         closing = lastLines;
         return this;
     }

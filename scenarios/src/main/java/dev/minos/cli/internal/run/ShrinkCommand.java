@@ -26,7 +26,6 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,11 +36,14 @@ import picocli.CommandLine.Parameters;
 /** {@code minos shrink}. */
 @Command(
         name = "shrink",
-        description = "Find the smallest set of faults that reproduces a failed run, and print it as a" + " scenario.")
+        description = "Find a small scenario that reproduces a failed run nearly every time, and print it.")
 public final class ShrinkCommand extends Subcommand {
     private static final int MOST = 1000;
+    private static final Duration USUAL_TIME = Duration.ofMinutes(3);
 
-    @Parameters(paramLabel = "RUN", description = "Directory of a single failed run.")
+    @Parameters(
+            paramLabel = "RUN",
+            description = "Directory of a single failed run or of a finding, or a finding's file in it.")
     private Path run = Path.of("");
 
     @Option(
@@ -61,7 +63,8 @@ public final class ShrinkCommand extends Subcommand {
     @Option(
             names = "--time",
             paramLabel = "5m",
-            description = "Time limit, after which the best result so far is printed. Default: none.")
+            description =
+                    "Time limit, after which the best result so far is printed. Default: 3m, or until a replay has failed.")
     private @Nullable String time;
 
     @Mixin
@@ -78,33 +81,31 @@ public final class ShrinkCommand extends Subcommand {
         OptionValues.within("--times", times, 1, MOST);
         OptionValues.within("--trials", trials, 1, MOST);
         Duration longest = Reproducer.Budget.NO_TIME_LIMIT;
-        Reproducer.Budget budget = new Reproducer.Budget(
-                time == null ? longest : OptionValues.duration("--time", time, longest), times, trials);
-        Replay recorded = NamedRun.of(run);
-        // The trials will be runs/latest, which this one may be now.
-        RunDirectory original = new RunDirectory(run.toRealPath());
-        List<FailureKind> kinds = FailureKind.shownBy(original.path());
-        if (kinds.isEmpty()) {
+        Reproducer.Budget budget = time == null
+                ? new Reproducer.Budget(USUAL_TIME, longest, times, trials)
+                : new Reproducer.Budget(OptionValues.duration("--time", time, longest), times, trials);
+        RecordedFailure failure = RecordedFailure.of(run);
+        RunDirectory original = failure.run();
+        Replay recorded = Replay.of(original);
+        FailureKind kind = failure.kind();
+        if (kind == null) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
-        Place place = named.place(original, compose);
+        PrintWriter terminal = spec.commandLine().getErr();
+        Place place = named.place(original, compose, terminal);
         if (Relaunch.isDue(
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
             return Relaunch.call(spec);
         }
-        PrintWriter terminal = spec.commandLine().getErr();
         named.noteChange(original, terminal);
-        int faults = recorded.scenario().plan().steps().size();
-        FailureKind kind = kinds.get(0);
-        terminal.println(
-                "target   " + kind.description() + (faults > 1 ? ", with fewer than " + faults + " faults" : ""));
+        terminal.println("target   " + kind.description());
         if (!recorded.outcome().equals(Conclusion.VIOLATED.text())) {
             terminal.println("         this did not fail the run: its scenario expects or allows it");
         }
         RunDirectory directory = RunDirectory.create(out.path(), "shrink", Instant.now(), recorded.seed());
         Reproducer.Workplace workplace =
                 new Reproducer.Workplace(setup(recorded, place, terminal), directory.path(), terminal::println);
-        Reproducer reproducer = Reproducer.of(original.path(), kind, List.of(), workplace);
+        Reproducer reproducer = Reproducer.of(original.path(), kind, true, workplace);
         try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
             int code = conclude(reproducer.shrink(budget), directory, original, terminal);
             interruption.exitCode(code);
@@ -126,12 +127,16 @@ public final class ShrinkCommand extends Subcommand {
     private int conclude(Reproduction result, RunDirectory directory, RunDirectory original, PrintWriter terminal)
             throws IOException {
         if (!result.isReproduced()) {
-            terminal.println("The failure was " + result.rate().text() + " with all its faults. Try a larger --times"
+            terminal.println("The failure was not reproduced in any of these runs. Try a larger --times"
                     + (time == null ? "." : " or --time."));
             return ExitCode.UNKNOWN;
         }
         terminal.println("scenario " + ReplayLine.on(named.system(), result.write(directory.path()), original));
         terminal.println("rate     " + result.rate().text());
+        if (result.rate().failed() > 0) {
+            terminal.println("replay   " + new NextSteps(terminal, out.path()).command("replay", directory.path())
+                    + " --times 3");
+        }
         if (result.failsWithoutFaults()) {
             terminal.println("faults   not needed: it also failed without any fault");
         }

@@ -285,6 +285,7 @@ public record Entry(
      * @param failed in how many of the replays on fresh clusters it failed in the same way
      * @param withoutFaults whether a run without any fault failed too
      * @param nearest the faults of the episode around its violation, if the plan is too long to show
+     * @param rounds how often the plan runs at most; 0 in the journals of earlier releases
      */
     public record Reproduction(
             String scenario,
@@ -293,7 +294,8 @@ public record Entry(
             int replays,
             int failed,
             boolean withoutFaults,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> nearest) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> nearest,
+            int rounds) {
         /** The faults to show, a line each. */
         public List<String> shown() {
             return nearest.isEmpty()
@@ -318,7 +320,8 @@ public record Entry(
         }
 
         public String text() {
-            return new Rate(failed, 0, replays).text();
+            return new Rate(failed, 0, replays).text()
+                    + (rounds > 1 ? ", with up to " + rounds + " rounds of its faults" : "");
         }
     }
 

@@ -71,8 +71,11 @@ public final class FindingText {
     public static List<String> nextSteps(FindingGroup group, List<FindingGroup> all, Path knownFile) {
         Path run = group.episodes().get(0).run();
         List<String> lines = new ArrayList<>();
-        lines.add("  replay   " + ReplayLine.command("replay", run) + " --times 3");
-        lines.add("  shrink   " + ReplayLine.command("shrink", run));
+        Path scenario = group.episodes().get(0).scenario();
+        // A run's directory stands for its first finding.
+        Path target = scenario.getFileName().toString().startsWith("finding-") ? scenario : run;
+        lines.add("  replay   " + ReplayLine.command("replay", target) + " --times 3");
+        lines.add("  shrink   " + ReplayLine.command("shrink", target));
         lines.add("  summary  " + run.resolve(SUMMARY));
         group.episodes().stream().skip(1).forEach(other -> lines.add("  also in  " + other.run()));
         String file = ReplayLine.word(knownFile);

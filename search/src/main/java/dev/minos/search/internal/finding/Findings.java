@@ -13,6 +13,7 @@ import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.shrink.EarlierEpisodes;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
@@ -113,6 +114,13 @@ public final class Findings {
         return found;
     }
 
+    /** Keeps the episodes that came before a failure on its cluster, since its replays may need their faults. */
+    public void keepEarlier(Found found, List<Scenario> earlier) throws IOException {
+        if (found.needsReplays()) {
+            EarlierEpisodes.write(directory.path().resolve(found.finding().run()), earlier);
+        }
+    }
+
     /** @param run where the workload's run is moved if it is kept */
     private record Occurrence(FailureKind kind, EpisodeResult workload, Path run, Duration after) {}
 
@@ -194,13 +202,20 @@ public final class Findings {
         List<String> counterexample = List.of();
         List<String> plan = episode.scenario().plan().lines();
         Entry.Reproduction reproduction = new Entry.Reproduction(
-                name + "/" + scenario.getFileName(), plan, ReplayLine.command("replay", run), 0, 0, false, List.of());
+                name + "/" + scenario.getFileName(),
+                plan,
+                ReplayLine.command("replay", run),
+                0,
+                0,
+                false,
+                List.of(),
+                1);
         try {
             if (isFirst) {
                 limitSize(run);
             }
             counterexample = kind.isWrongData() ? ViolationText.lines(episode.modes(), run) : List.of();
-            Reproducer unreplayed = reproducer(run, kind, List.of());
+            Reproducer unreplayed = reproducer(run, kind, false);
             reproduction = write(unreplayed.original(), run, unusedScenario(run), unreplayed.nearest());
             ReportPage.write(run);
             cause = kind.isWrongData() ? ReportPage.cause(run).orElse("") : "";
@@ -239,7 +254,7 @@ public final class Findings {
 
     /** Each finding of a run is shrunk by itself, and so has its own file. */
     private static Path unusedScenario(Path run) {
-        Path file = run.resolve("finding.yaml");
+        Path file = run.resolve(Reproduction.FILE);
         for (int number = 2; Files.exists(file); number++) {
             file = run.resolve("finding-" + number + ".yaml");
         }
@@ -287,10 +302,10 @@ public final class Findings {
     /**
      * Returns the finding after its replays on fresh clusters. Several threads may call this at once.
      *
-     * @param earlier the episodes before it on its cluster
+     * @param mayDelay whether delays are among the faults of the search
      */
     Entry.Finding reproduce(
-            Entry.Finding finding, FailureKind kind, List<Scenario> earlier, Replays.Time allowed, int replays)
+            Entry.Finding finding, FailureKind kind, boolean mayDelay, Replays.Time allowed, int replays)
             throws IOException, InterruptedException {
         Path run = directory.path().resolve(finding.run());
         // The trials of a slow store can use up the time that was meant for replays.
@@ -300,7 +315,7 @@ public final class Findings {
                 replays,
                 MAX_CANDIDATES);
         try {
-            Reproducer current = reproducer(run, kind, earlier);
+            Reproducer current = reproducer(run, kind, mayDelay);
             running.add(current);
             if (interrupted) {
                 return finding;
@@ -327,8 +342,8 @@ public final class Findings {
         return directory.work().resolve("replays-" + run.getFileName());
     }
 
-    private Reproducer reproducer(Path run, FailureKind kind, List<Scenario> earlier) throws IOException {
-        return Reproducer.of(run, kind, earlier, new Reproducer.Workplace(setup, replaysOf(run), line -> {}));
+    private Reproducer reproducer(Path run, FailureKind kind, boolean mayDelay) throws IOException {
+        return Reproducer.of(run, kind, mayDelay, new Reproducer.Workplace(setup, replaysOf(run), line -> {}));
     }
 
     private Entry.Reproduction write(Reproduction result, Path run, Path file, List<String> nearest)
@@ -342,7 +357,8 @@ public final class Findings {
                 result.rate().replays(),
                 result.rate().failed(),
                 result.failsWithoutFaults(),
-                plan.size() > MAX_FAULTS ? nearest : List.of());
+                plan.size() > MAX_FAULTS ? nearest : List.of(),
+                result.scenario().rounds());
     }
 
     public void interrupt() {

@@ -1,6 +1,5 @@
 package dev.minos.search.internal.finding;
 
-import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,10 +35,10 @@ public final class Replays {
     }
 
     /** Returns the finding after its replays. They hold up only one of the jobs, so only its part of the time counts. */
-    public Entry.Finding run(Findings.Found found, List<Scenario> earlier, Time allowed, int jobs)
+    public Entry.Finding run(Findings.Found found, boolean mayDelay, Time allowed, int jobs)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
-        Entry.Finding result = findings.reproduce(found.finding(), found.kind(), earlier, allowed, settings.replays());
+        Entry.Finding result = findings.reproduce(found.finding(), found.kind(), mayDelay, allowed, settings.replays());
         (found.isNew() ? newNanos : knownNanos).addAndGet((System.nanoTime() - began) / jobs);
         return result;
     }

@@ -69,7 +69,7 @@ final class FindingsTest {
             Entry.Finding finding = add(findings, directory, KnownFindings.NONE, episode, List.of(KIND), "kill")
                     .finding();
             directory.add(Entry.of(
-                    findings.reproduce(finding, KIND, List.of(), new Replays.Time(Duration.ofSeconds(1), false), 1)));
+                    findings.reproduce(finding, KIND, false, new Replays.Time(Duration.ofSeconds(1), false), 1)));
 
             SearchRecord journal = SearchRecord.read(List.of(directory.path()));
             assertEquals(Conclusion.VIOLATED, journal.conclusion());
@@ -471,7 +471,7 @@ final class FindingsTest {
     private static Entry.Reproduction failing(int times, String... verbs) {
         List<String> plan =
                 Stream.of(verbs).map(verb -> "0s +1s " + verb + " n1").toList();
-        return new Entry.Reproduction("finding.yaml", plan, "", 3, times, false, List.of());
+        return new Entry.Reproduction("finding.yaml", plan, "", 3, times, false, List.of(), 1);
     }
 
     private static KnownFindings known(Path out, String text) throws IOException {
