@@ -13,6 +13,22 @@ enum Signal {
     SIGABRT(6, "(^|\\d )Aborted"),
     SIGKILL(9, "\\d Killed");
 
+    private static final String NAME = "\\bSIG(SEGV|BUS|ABRT|ILL)\\b";
+    private static final String ARRIVED =
+            ".*\\b(?i:received|caught|got|died|killed|terminated|exited|crashed|aborted|dumped|detected|occurred|raised)\\b";
+
+    /** The signal opens the message, has a description or an address, or stands in an error. */
+    private static final String ALARMING = "(\\[[^]]*+]|\\S*\\d\\S*+|[^\\p{L}\\d])*+" + NAME + "|.*" + NAME
+            + ": |.*\\b(?i:0x|err|fatal|panic|crit|fail|segmentation)";
+
+    private static final String SET_UP = "(?i:.*handlers|(?=.*handl).*(install|regist|enabl))";
+
+    /**
+     * A line which says that a fatal signal has arrived. Healthy stores name these signals too, in their settings and when
+     * they install handlers. The level is no guide, since a supervisor may report a dead child as information.
+     */
+    static final String REPORT = "(?s)^(?=.*" + NAME + ")(" + ARRIVED + "|(?!" + SET_UP + ")(" + ALARMING + "))";
+
     private static final int FIRST_EXIT_CODE = 128;
 
     private final int number;

@@ -64,7 +64,7 @@ public enum TraceFormat {
     /** C and C++ with glibc's backtrace, and what a shell says of a child that a signal has ended. */
     NATIVE(
             List.of(
-                    "SIG(?<=\\bSIG)(SEGV|BUS|ABRT|ILL)\\b",
+                    Signal.REPORT,
                     "out of memory(?<=\\bout of memory)\\b",
                     ": Assertion `.*' failed\\.",
                     "^terminate called ",

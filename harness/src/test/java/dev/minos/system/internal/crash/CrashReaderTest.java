@@ -185,11 +185,43 @@ final class CrashReaderTest {
                 "12:00:01 WARN avoided a data race between two elections",
                 "WARNING: DATA RACE detection is off",
                 "INFO built with ThreadSanitizer: yes",
+                "INFO installed crash handlers for SIGSEGV",
+                "12:00:01 WARN cannot register a handler of the fatal signal 7 (SIGBUS)",
+                "SIGSEGV handler installed",
+                "level=info msg=\"signal handlers set up\" signals=SIGSEGV,SIGBUS,SIGILL",
+                "[main] send SIGABRT to get a dump of all threads",
+                "12:00:01 INFO core dumps on SIGSEGV go to /var/crash",
+                "watchdog_signal = SIGABRT",
                 "WARNING: ThreadSanitizer: memory layout is incompatible, possibly due to high-entropy ASLR.",
                 "12:00:01 WARN script.lua:3:1: runtime error: attempt to compare nil"
             })
     void aLineThatOnlyMentionsABugIsNoReport(String line) {
         assertTrue(ALL.stream().noneMatch(row -> row.announces(line)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "#  SIGSEGV (0xb) at pc=0x00007f, pid=1, tid=2",
+                "SIGABRT: abort",
+                "12:00:01.123 [worker 3] SIGBUS",
+                "2027-01-01T12:00:01Z SIGSEGV in compaction",
+                "[signal SIGBUS: bus error code=0x2]",
+                "E0101 12:00:01.1 7 logging.cc:1] *** SIGSEGV (@0x0) received by PID 7",
+                "12:00:01 INFO exited: store (terminated by SIGSEGV (core dumped); not expected)",
+                "Fatal signal 11 (SIGSEGV), code 1",
+                "12:00:01 ERROR worker 3: SIGILL",
+                "crash handler: caught SIGSEGV in install_snapshot, will exit",
+                "the installed signal handler received SIGSEGV",
+                "Got signal: 6 (SIGABRT)",
+                "child 7 died with <Signals.SIGSEGV: 11>",
+                "worker 7 was killed by SIGBUS",
+                "process didn't exit successfully: `store` (signal: 11, SIGSEGV: invalid memory reference)",
+                "[ERROR] Worker (pid:7) was sent SIGABRT!",
+                "WARN worker 3 failed: SIGSEGV"
+            })
+    void aLineThatReportsASignalIsACrashAtAnyLevel(String line) {
+        assertTrue(TraceFormat.NATIVE.announces(line));
     }
 
     @ParameterizedTest
