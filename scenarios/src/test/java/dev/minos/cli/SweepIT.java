@@ -60,6 +60,7 @@ final class SweepIT {
                 "search",
                 "--system=" + system,
                 "--crash-points",
+                "--store-build=1",
                 "--time=90s",
                 "--replays=1",
                 "--out=" + directory.resolve("runs"),

@@ -22,14 +22,10 @@ import dev.minos.scenario.internal.strategy.CrashPoints;
 import dev.minos.scenario.internal.sweep.SweepRecord.Attempt;
 import dev.minos.scenario.internal.sweep.SweepRecord.Result;
 import dev.minos.scenario.internal.sweep.SweepRecord.Trial;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * SQLite's I/O error tests and ALICE (OSDI 2014) do. It has clusters of its own, so that its calls recur.
  */
 public final class Sweep implements Strategy {
-
-    private static final int RECORDING_ATTEMPTS = 3;
 
     /** A search that finds little left to do repeats trials up to this number, which its verdict needs. */
     private static final int LEAST_TESTED = 3;
@@ -62,13 +56,8 @@ public final class Sweep implements Strategy {
     private final CrashPoints.Rules rules;
     private final Part part;
     private final Repertoire repertoire;
-    private final List<ClusterSettings> clusters;
     private final List<Crash> crashes;
-    private final List<SweepFault> faults;
-    private final List<Phase> phases = new ArrayList<>();
-    private final Map<Phase, Map<String, Long>> recorded = new HashMap<>();
-    private final List<Phase> failedRecordings = new ArrayList<>();
-    private final IdentityHashMap<Draft, Phase> recording = new IdentityHashMap<>();
+    private final TourRecorder recorder;
     private final IdentityHashMap<Draft, Trial> running = new IdentityHashMap<>();
 
     /** The latest result of each trial that this search has run. */
@@ -80,10 +69,8 @@ public final class Sweep implements Strategy {
     /** The sweep that this one continues, once it has recorded its own tour. */
     private @Nullable SweepRecord continued;
 
-    private long longestRecordingNanos;
     private int round;
     private int tested;
-    private boolean awaitsValues;
 
     /**
      * The part of a sweep that one search has.
@@ -112,34 +99,23 @@ public final class Sweep implements Strategy {
         this.rules = rules;
         this.part = part;
         this.repertoire = context.repertoire();
-        this.clusters = new ArrayList<>(clusters);
+
         this.crashes = Crash.allowed(context, rules.promises());
-        this.faults = Stream.of(SweepFault.values())
+        List<SweepFault> faults = Stream.of(SweepFault.values())
                 .filter(fault -> crashes.contains(fault.atCall) && crashes.contains(fault.atEnd))
                 .filter(fault -> fault != SweepFault.STRICT_POWER || rules.isStrict())
                 .toList();
-        phases.add(new Phase(Phase.Kind.WRITES, ""));
+
         List<String> operations =
                 rules.operations().stream().map(AdminFault::operation).toList();
-        for (String operation : operations) {
-            phases.add(new Phase(Phase.Kind.OPERATION, operation));
-            phases.add(new Phase(Phase.Kind.FIRST_OPERATION, operation));
-        }
-        String aging = operations.stream().findFirst().orElse("");
-        phases.add(new Phase(Phase.Kind.RECOVERY, aging));
-        if (repertoire.options().contains("snapshot-every")) {
-            phases.add(new Phase(Phase.Kind.SNAPSHOTS, ""));
-        }
-        if (faults.contains(SweepFault.ERROR_AND_POWER)) {
-            phases.add(new Phase(Phase.Kind.READS, aging));
-        }
+        this.recorder = new TourRecorder(operations, faults, repertoire, clusters);
         this.setup = List.of(part.build, clusters.get(0).nodes(), repertoire.mainWorkload(), operations, faults)
                 .toString();
     }
 
     /**
      * Continues the latest of these sweeps that had the same setup, unless this search's part of it has ended. A store whose
-     * build has no name may have changed, so a shard then joins only a sweep in which it has no result yet.
+     * build has no name may have changed, also between two shards, so its sweep is never continued.
      */
     public void resume(Collection<SweepRecord> earlier) {
         earlier.stream()
@@ -148,14 +124,11 @@ public final class Sweep implements Strategy {
                 .ifPresent(latest -> {
                     round = latest.tour().round() + 1;
                     List<Trial> own = latest.trials().filter(part::has).toList();
-                    boolean isCurrent = !part.build.isEmpty()
-                            || (part.shards > 1
-                                    && own.stream()
-                                            .allMatch(trial -> latest.of(trial).isEmpty()));
                     // Alone, a tour that lacks a phase cannot pass, and the user may have removed the cause.
                     boolean canPass =
                             !rules.isAlone() || latest.tour().unrecorded().isEmpty();
-                    continued = isCurrent && canPass && own.stream().anyMatch(latest::isOpen) ? latest : null;
+                    continued =
+                            !part.build.isEmpty() && canPass && own.stream().anyMatch(latest::isOpen) ? latest : null;
                 });
     }
 
@@ -216,22 +189,8 @@ public final class Sweep implements Strategy {
     }
 
     ClusterSettings cluster() {
-        Phase phase = nextTrial().map(trial -> trial.call().phase()).orElseGet(this::nextRecording);
-        return phase.needsSnapshots() ? clusters.get(0).withFrequentSnapshots(repertoire) : clusters.get(0);
-    }
-
-    private Stream<Phase> unrecorded() {
-        return phases.stream().filter(phase -> !recorded.containsKey(phase));
-    }
-
-    private Phase nextRecording() {
-        return unrecorded()
-                .min(Comparator.comparingLong((Phase phase) -> Collections.frequency(failedRecordings, phase)
-                                + recording.values().stream()
-                                        .filter(other -> other.shown().containsKey(phase))
-                                        .count())
-                        .thenComparingInt(phase -> -phase.shown().size()))
-                .orElse(phases.get(0));
+        Phase phase = nextTrial().map(trial -> trial.call().phase()).orElseGet(recorder::next);
+        return phase.needsSnapshots() ? recorder.cluster().withFrequentSnapshots(repertoire) : recorder.cluster();
     }
 
     private Optional<Trial> nextTrial() {
@@ -273,7 +232,7 @@ public final class Sweep implements Strategy {
     public Draft draw(DrawContext context) {
         Crash restart = crashes.contains(Crash.KILL) ? Crash.KILL : Crash.POWER;
         Trial trial = nextTrial().orElse(null);
-        Phase phase = trial == null ? nextRecording() : trial.call().phase();
+        Phase phase = trial == null ? recorder.next() : trial.call().phase();
         List<Plan.Step> steps = trial == null
                 ? phase.recording(restart, crashes.get(0).of(Target.Role.ALL, 0, rules.isStrict()))
                 : phase.trial(
@@ -284,25 +243,21 @@ public final class Sweep implements Strategy {
         Draft draft = new Draft(
                 TrafficProfile.TOUR, steps, List.of(repertoire.mainWorkload()), Handling.USUAL.withRecurringCalls());
         if (trial == null) {
-            recording.put(draft, phase);
+            recorder.started(draft, phase);
         } else {
             running.put(draft, trial);
         }
         return draft;
     }
 
-    /** Takes no recording until {@link #valuesChanged}, or another job could complete the tour with short values. */
     @Override
     public void awaitValues() {
-        awaitsValues = true;
+        recorder.awaitValues();
     }
 
-    /** Forgets the recordings so far, since the clients' values have changed. */
     @Override
     public void valuesChanged() {
-        awaitsValues = false;
-        recorded.clear();
-        recording.clear();
+        recorder.valuesChanged();
     }
 
     @Override
@@ -327,23 +282,11 @@ public final class Sweep implements Strategy {
 
     /** Takes the result of a draft, and returns its line for the journal if it was a trial. */
     Optional<Attempt> judged(Draft draft, CrashRecord run, Conclusion conclusion) {
-        Phase phase = recording.remove(draft);
         Trial trial = running.remove(draft);
-        if (record == null && phase != null && !awaitsValues) {
-            // A store that fails at the closing crash has shown its calls all the same.
-            int last = draft.steps().size() - 1;
-            boolean isWhole = run.calls().size() > last + 1
-                    && run.attempts().stream().limit(last).allMatch(FaultWindow::tookEffect);
-            if (isWhole && hasVerdict(conclusion)) {
-                run.attempts()
-                        .forEach(fault -> longestRecordingNanos = Math.max(longestRecordingNanos, fault.fromNanos()));
-                phase.shown()
-                        .forEach((shown, index) ->
-                                recorded.putIfAbsent(shown, run.calls().get(index)));
-            } else {
-                failedRecordings.add(phase);
-            }
-            finishRecording();
+        if (record == null && recorder.ended(draft, hasVerdict(conclusion) ? run : CrashRecord.NONE)) {
+            Tour tour = recorder.tour(setup, round);
+            record = continued == null ? new SweepRecord(tour) : continued;
+            record.add(tour);
         }
         if (record == null || trial == null) {
             return Optional.empty();
@@ -374,31 +317,5 @@ public final class Sweep implements Strategy {
                         .filter(fault -> fault.fromNanos() >= strike.fromNanos() && end.equals(fault.intent()))
                         .allMatch(fault -> fault.tookEffect() || trial.fault() == SweepFault.ERROR_AND_KILL);
         return isWhole || conclusion == Conclusion.VIOLATED ? Result.TESTED : Result.NO_VERDICT;
-    }
-
-    private void finishRecording() {
-        if (recorded.isEmpty()
-                && failedRecordings.contains(phases.get(0))
-                && failedRecordings.size() > 1
-                && clusters.size() > 1) {
-            clusters.remove(0);
-            failedRecordings.clear();
-            recording.clear();
-        } else if (unrecorded()
-                .allMatch(phase -> Collections.frequency(failedRecordings, phase) >= RECORDING_ATTEMPTS)) {
-            Map<Phase, Map<String, Long>> inOrder = new LinkedHashMap<>();
-            phases.forEach(phase -> inOrder.put(phase, recorded.getOrDefault(phase, Map.of())));
-            List<Tour.Stop> stops = Tour.stops(inOrder, faults);
-            List<Phase> idle = phases.stream()
-                    .filter(phase -> phase.kind() == Phase.Kind.WRITES || phase.kind() == Phase.Kind.OPERATION)
-                    .filter(recorded::containsKey)
-                    .filter(phase ->
-                            stops.stream().noneMatch(stop -> stop.call().phase().equals(phase)))
-                    .toList();
-            long millis = Duration.ofNanos(longestRecordingNanos).toMillis();
-            Tour tour = new Tour(setup, round, stops, unrecorded().toList(), idle, millis);
-            record = continued == null ? new SweepRecord(tour) : continued;
-            record.add(tour);
-        }
     }
 }

@@ -108,7 +108,12 @@ public final class SearchRecord {
         }
         Tour tour = entry.tour();
         if (tour != null) {
-            sweep = sweeps.computeIfAbsent(tour.setup() + tour.round(), unused -> new SweepRecord(tour));
+            // Without a name for the build, two searches or shards may have swept different stores.
+            boolean isNamed =
+                    !starts.isEmpty() && !starts.get(starts.size() - 1).build().isEmpty();
+            sweep = sweeps.computeIfAbsent(
+                    tour.setup() + tour.round() + (isNamed ? "" : "/" + starts.size()),
+                    unused -> new SweepRecord(tour));
             sweep.add(tour);
         }
         if (entry.attempt() != null && sweep != null) {

@@ -223,6 +223,18 @@ final class SweepTest {
     }
 
     @Test
+    void aShardJoinsTheSweepOfAnotherOnlyIfTheirBuildHasAName() {
+        for (String build : List.of("", "v1")) {
+            attempts.clear();
+            Sweep second = sweep(new Sweep.Part(2, 2, build));
+            second.resume(List.of(run(sweep(new Sweep.Part(1, 2, build)), 99)));
+            attempts.clear();
+            long own = run(second, 99).counts().testedTrials();
+            assertTrue(second.progress().endsWith("trials " + (build.isEmpty() ? own : 16) + "/16"), second::progress);
+        }
+    }
+
+    @Test
     void aContinuedSweepRecordsItsTourAgainAndSaysHowLongThatWas() {
         Sweep second = sweep(NAMED);
         second.resume(List.of(run(sweep(NAMED), 5)));

@@ -38,6 +38,8 @@ final class ShardsTest {
     @TempDir
     private Path out = Path.of("");
 
+    private String build = "";
+
     @Test
     void aMergeHasTheWorstOfTheLatestOutcomes() throws IOException {
         for (Conclusion before : Conclusion.values()) {
@@ -150,7 +152,29 @@ final class ShardsTest {
     }
 
     @Test
+    void aMergeAddsUpTheTrialsOfASweepOnlyIfTheirBuildHasAName() throws IOException {
+        for (String name : List.of("", "v1")) {
+            build = name;
+            List<Path> shards = new ArrayList<>();
+            for (String fault : List.of("kill", "tear")) {
+                String shard = (shards.size() + 1) + "/2";
+                try (SearchDirectory directory =
+                        begin(name + fault, shard, STRIKES + tour("") + attempt(fault, "tested"))) {
+                    directory.end();
+                    shards.add(directory.path());
+                }
+            }
+            SearchRecord merged = SearchRecord.merge(shards);
+            assertEquals(
+                    name.isEmpty() ? 1 : 2,
+                    merged.sweep().orElseThrow().counts().testedTrials());
+            assertEquals(EXPECTED, merged.conclusion());
+        }
+    }
+
+    @Test
     void aContinuedSweepSaysHowManyOfItsTrialsAreOld() throws IOException {
+        build = "v1";
         String first =
                 sweep("a", tour("") + attempt("kill", "tested")).remarks().toString();
         assertFalse(first.contains("Earlier searches"), first);
@@ -199,7 +223,7 @@ final class ShardsTest {
         List<Entry> entries = new ArrayList<>();
         new Journal(Files.writeString(out.resolve("lines"), lines)).read(entries::add);
         SearchDirectory directory = new SearchDirectory(
-                out.resolve(name), new Entry.Start("store", "minos search", 1, shard, "", KnownFindings.NONE));
+                out.resolve(name), new Entry.Start("store", "minos search", 1, shard, build, KnownFindings.NONE));
         for (Entry entry : entries) {
             directory.add(entry);
         }
