@@ -18,6 +18,7 @@ import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.Rig;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
@@ -368,6 +369,7 @@ final class LaunchIT {
                     .getMessage());
             assertTrue(message.contains("'after-start' (mine.yaml:8) " + ending), message);
             assertFalse(message.contains("status request"), message);
+            assertTrue(Sends.quotesOwnWait(system.states()), system::states);
         }
     }
 

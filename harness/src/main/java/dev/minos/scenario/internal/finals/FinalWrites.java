@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.finals;
 
+import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Clause;
@@ -12,31 +13,39 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tests whether the healed cluster takes writes again. Some node must accept each of several keys. If every node accepted
- * writes before the first fault, each must accept one again. Belongs to one thread.
+ * writes before the first fault, each must accept one again. Belongs to one thread, and may ask each node on
+ * a thread of its own.
  */
 final class FinalWrites {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** A node that takes so long to refuse is waiting for a timeout, and the others probably would too. */
+    private static final Duration SLOW_REFUSAL = Duration.ofSeconds(1);
     /** So many that every shard of a cluster has one. */
     private static final List<String> KEYS =
             IntStream.range(0, 16).mapToObj(i -> ClientContext.PROBE_PREFIX + i).toList();
 
     private final ClientContext context;
     private final Function<String, Request> write;
-    private final Set<String> keys = new LinkedHashSet<>(KEYS);
-    private final Set<String> nodes = new LinkedHashSet<>();
-    private boolean isSupported;
+    private final Set<String> keys = Collections.synchronizedSet(new LinkedHashSet<>(KEYS));
+    private final Set<String> nodes = Collections.synchronizedSet(new LinkedHashSet<>());
+    private volatile boolean isSupported;
+    /** Nodes are asked in turn, which spares a healthy store the conflicts, until their timeouts would add up. */
+    private boolean asksAtOnce;
 
     FinalWrites(ClientContext context) {
         // The small write does not depend on the history.
@@ -53,7 +62,12 @@ final class FinalWrites {
     }
 
     Results check() throws InterruptedException {
+        asksAtOnce = context.isDecided();
         String refusal = context.settle(this::refusal);
+        if (refusal != null && asksAtOnce && !context.isDecided()) {
+            // The cluster may have recovered in time, while the last attempts hung.
+            refusal = refusal();
+        }
         if (refusal == null) {
             return Results.passedUnless(
                     Checks.FINAL_WRITES,
@@ -68,13 +82,17 @@ final class FinalWrites {
 
     /** Tries the writes that are still owed, and returns the first that fails as a clause; null if none does. */
     private @Nullable String refusal() {
-        Map<String, String> errors = new HashMap<>();
-        String error = "";
+        Map<String, CompletableFuture<String>> turns = new LinkedHashMap<>();
         for (String node : context.system().members()) {
             if (!keys.isEmpty() || nodes.contains(node)) {
-                error = writeAt(node);
-                errors.put(node, error);
+                turns.put(node, turnOf(node));
             }
+        }
+        Map<String, String> errors = new HashMap<>();
+        String error = "";
+        for (Map.Entry<String, CompletableFuture<String>> turn : turns.entrySet()) {
+            error = turn.getValue().join();
+            errors.put(turn.getKey(), error);
         }
         if (!isSupported || (keys.isEmpty() && nodes.isEmpty())) {
             return null;
@@ -83,6 +101,17 @@ final class FinalWrites {
                 ? nodes.iterator().next() + " accepts no write, although it did at first: "
                         + errors.get(nodes.iterator().next())
                 : "no node accepts a write of " + keys.iterator().next() + ": " + error;
+    }
+
+    private CompletableFuture<String> turnOf(String node) {
+        if (asksAtOnce) {
+            return CompletableFuture.supplyAsync(
+                    () -> writeAt(node), task -> Threads.start("final-write-" + node, task));
+        }
+        long begun = System.nanoTime();
+        String error = writeAt(node);
+        asksAtOnce = !error.isEmpty() && System.nanoTime() - begun > SLOW_REFUSAL.toNanos();
+        return CompletableFuture.completedFuture(error);
     }
 
     /** Returns the first error. A node may refuse the keys of another, so only a timeout ends its turn. */
@@ -95,7 +124,9 @@ final class FinalWrites {
                         && (error.isEmpty() || (isSupported && System.nanoTime() - deadline < 0));
                 if (hasTime && (keys.contains(key) || nodes.contains(node))) {
                     Reply reply = context.otherReads().execute(write.apply(key), node, client);
-                    isSupported |= !reply.isUnsupported();
+                    if (!reply.isUnsupported()) {
+                        isSupported = true;
+                    }
                     if (reply.outcome() == Outcome.OK) {
                         keys.remove(key);
                         nodes.remove(node);

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.List;
 
@@ -53,6 +54,11 @@ public record FinalResults(
         if (!owesService) {
             return Effect.UNTESTED.ofAll(late.stream()
                     .map(note -> "the final checks of the external cluster did not pass: " + note.sentence())
+                    .toList());
+        }
+        if (!late.isEmpty() && late.stream().allMatch(note -> Sends.quotesOwnWait(note.sentence()))) {
+            return Effect.UNTESTED.ofAll(late.stream()
+                    .map(note -> note.sentence() + "; inconclusive, because the store itself may have been ready")
                     .toList());
         }
         if (machine.usable(fromNanos, toNanos).compareTo(patience) >= 0) {

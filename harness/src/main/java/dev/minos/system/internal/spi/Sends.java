@@ -23,6 +23,9 @@ public final class Sends implements AutoCloseable {
     /** Marks the error of a withheld request, as {@link Reply#MISMATCH} marks a mismatch. Histories store it. */
     private static final String WITHHELD = NOT_SENT + " by Minos: ";
 
+    /** Marks the error of a request or a status that one of the testbed's own programs is holding up. */
+    private static final String OWN_WAIT = " (the testbed's own wait)";
+
     private static final int LONGEST_CAUSE = 80;
     private static final ThreadLocal<Sends> CURRENT = new ThreadLocal<>();
 
@@ -80,6 +83,16 @@ public final class Sends implements AutoCloseable {
     /** A workload may have put its own words before the error. */
     public static boolean isWithheld(Outcome outcome, @Nullable String error) {
         return hasError(outcome, error, WITHHELD);
+    }
+
+    /** The error that a program of the testbed causes, such as a client that is slow to start. It says nothing of the store. */
+    public static String ownWait(String error) {
+        return error + OWN_WAIT;
+    }
+
+    /** Whether the sentence quotes such an error. */
+    public static boolean quotesOwnWait(String sentence) {
+        return sentence.contains(OWN_WAIT);
     }
 
     private static boolean hasError(Outcome outcome, @Nullable String error, String mark) {

@@ -19,12 +19,16 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Note;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.internal.spi.Simulated;
+import dev.minos.testing.Await;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -33,7 +37,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,19 +68,30 @@ final class FinalChecksTest {
     private volatile boolean hasCrashed;
     private volatile boolean takesWrites;
     private volatile boolean isEpisodeWithLoss;
+    private volatile Supplier<Reply> finalWrite =
+            () -> takesWrites ? Reply.ok(null, -1, null) : Reply.fail("wedged", null);
+    private volatile @Nullable String whyNotReady;
+    private int nodes = 1;
+    private final RunState state = new RunState();
     private LostWrites lost = new LostWrites(List.of());
     private List<Check.Status> statuses = List.of();
+    private List<String> untested = List.of();
 
     /** Serves no read. */
     private final class Store extends InProcessSystem implements SystemClient, Simulated {
         Store() {
-            super("wedged", 1);
+            super("wedged", nodes);
         }
 
         @Override
         public boolean isReady() {
             polls.incrementAndGet();
-            return !hasCrashed;
+            return !hasCrashed && whyNotReady == null;
+        }
+
+        @Override
+        public String states() {
+            return "n1 " + whyNotReady;
         }
 
         @Override
@@ -87,6 +107,9 @@ final class FinalChecksTest {
         @Override
         public Reply execute(Request request) {
             staleReads.addAndGet("stale".equals(request.mode()) ? 1 : 0);
+            if (request.key().startsWith("final-") && request.changes()) {
+                return finalWrite.get();
+            }
             if (isEpisodeWithLoss && "consistent".equals(request.mode())) {
                 return Reply.ok(null, -1, null);
             }
@@ -135,6 +158,78 @@ final class FinalChecksTest {
                 statuses);
     }
 
+    @Test
+    void aDeadlineThatTheTestbedsOwnProgramMissedIsNotTheStores() throws Exception {
+        finalWrite = () -> Reply.fail(Sends.withheld(Sends.ownWait("the client program was still starting")), null);
+        assertEquals(List.of(), ask());
+        assertEquals(Check.Status.NOT_MADE, statuses.get(0));
+        assertTrue(untested.toString().contains("still starting"), untested::toString);
+    }
+
+    @Test
+    void neitherIsANodeWhoseCommandAfterTheStartFails() throws Exception {
+        whyNotReady = Sends.ownWait("'after-start' exited with 4");
+        assertEquals(List.of(), ask());
+        assertTrue(untested.toString().contains("exited with 4"), untested::toString);
+    }
+
+    @Test
+    void aStoreThatMakesItsClientWithholdWritesStillFails() throws Exception {
+        finalWrite = () -> Reply.fail(Sends.withheld("the node has left the last writes unanswered"), null);
+        assertEquals(1, ask().size());
+    }
+
+    @Test
+    void aFailedRunAsksAllNodesForTheirWritesAtOnce() throws Exception {
+        nodes = 3;
+        state.fail();
+        assertEquals(3, writesThatMeet(3, 0));
+    }
+
+    @Test
+    void afterOneSlowRefusalTheOtherNodesAreAskedAtOnce() throws Exception {
+        nodes = 3;
+        assertEquals(2, writesThatMeet(2, 16));
+    }
+
+    /** Returns how many of these writes were in flight together. They follow so many refusals, of which the last is slow. */
+    private int writesThatMeet(int count, int refusals) throws Exception {
+        CountDownLatch arrivals = new CountDownLatch(count);
+        Set<Thread> met = ConcurrentHashMap.newKeySet();
+        AtomicInteger calls = new AtomicInteger();
+        finalWrite = () -> {
+            int call = calls.getAndIncrement() - refusals;
+            if (call < 0) {
+                return call == -1 ? slowRefusal() : Reply.fail("wedged", null);
+ }
+            arrivals.countDown();
+            try {
+                if (arrivals.await(20, TimeUnit.SECONDS) && call < count) {
+                    met.add(Thread.currentThread());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            return Reply.ok(null, -1, null);
+        };
+        ask();
+        return met.size();
+    }
+
+    @Test
+    void aWriteThatHungAcrossTheDeadlineIsTriedOnceMore() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        finalWrite = () -> calls.getAndIncrement() == 0 ? slowRefusal() : Reply.ok(null, -1, null);
+        ask();
+        assertEquals(Check.Status.PASSED, statuses.get(0));
+    }
+
+    private static Reply slowRefusal() {
+        long end = System.nanoTime() + Duration.ofMillis(1100).toNanos();
+        Await.until("the timeout of a write", () -> System.nanoTime() - end > 0);
+        return Reply.fail("timeout", null);
+    }
+
     private List<String> ask() throws Exception {
         Store store = new Store();
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
@@ -142,7 +237,7 @@ final class FinalChecksTest {
                     SCENARIO.workload(),
                     store,
                     recorder,
-                    new RunState(),
+                    state,
                     Set.of(),
                     isEpisodeWithLoss ? Duration.ofHours(1) : Duration.ofMillis(300));
             if (isEpisodeWithLoss) {
@@ -168,8 +263,9 @@ final class FinalChecksTest {
                                 MachineLoad.of(store, System::nanoTime))
                         .run(clients);
                 lost = all.lost();
-                Observations found =
-                        all.judged(true, new MachineLoad(System::nanoTime)).observations();
+                Notes judged = all.judged(true, new MachineLoad(System::nanoTime));
+                untested = judged.sentences(Note.Effect.UNTESTED);
+                Observations found = judged.observations();
                 statuses = found.checks().stream().map(Check::status).toList();
                 return found.storeFailures();
             }

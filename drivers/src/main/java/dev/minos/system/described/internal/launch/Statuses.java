@@ -12,6 +12,7 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.spi.Lifecycle;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -104,7 +105,7 @@ public final class Statuses implements AutoCloseable {
 
     private NodeStatus reported(String node) throws IOException {
         if (unfinishedStarts.containsKey(node) && nodes.isRunning(node)) {
-            throw new IOException("'after-start' " + lastRuns.get("after-start " + node));
+            throw new IOException(Sends.ownWait("'after-start' " + lastRuns.get("after-start " + node)));
         }
         Checks.Check ready = checks.ready();
         Checks.Check leads = checks.leads();

@@ -26,6 +26,7 @@ final class Patience {
 
     private final Map<String, Duration> waited = new HashMap<>();
     private boolean isAwaited;
+    private boolean startsSlowly;
 
     Patience(Duration init) {
         this.init = init;
@@ -39,6 +40,19 @@ final class Patience {
     /** Once a process has responded, a slow start is no mistake in the program. */
     synchronized Duration forInit() {
         return isAwaited && took.isEmpty() ? init : init.multipliedBy(INIT_FACTOR);
+    }
+
+    /** A start has taken this long, so far or in all. */
+    synchronized void starting(Duration duration) {
+        startsSlowly |= duration.compareTo(init) > 0;
+    }
+
+    /**
+     * Whether some start has taken longer than the protocol allows. A shorter one excuses no store, because the clients of a
+     * store that hangs are replaced all the time.
+     */
+    synchronized boolean startsSlowly() {
+        return startsSlowly;
     }
 
     /** It doubles only until one has succeeded; after that, a longer wait is the store's doing. */

@@ -41,10 +41,13 @@ final class ProgramException extends IOException {
     /** For a history. */
     String reason() {
         String what = "the client program " + getMessage();
-        // A program may exit as it starts because the store is down.
-        return kind == Kind.SILENT
-                ? "timeout"
-                : wasSent ? what : kind == Kind.EXITED ? "not sent: " + what : Sends.withheld(what);
+        return switch (kind) {
+            case SILENT -> "timeout";
+            case NOT_READY -> Sends.withheld(what);
+            // A program may exit as it starts because the store is down.
+            case EXITED -> wasSent ? what : "not sent: " + what;
+            case BROKEN -> wasSent ? what : Sends.withheld(Sends.ownWait(what));
+        };
     }
 
     /** One line, with the end of stderr. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.system.described.internal.process.ProgramException.Kind;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.preflight.Excerpt;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
@@ -116,9 +117,15 @@ final class Session {
     private void awaitInit(long deadline) throws ProgramException {
         long last = sentNanos + patience.forInit().toNanos();
         String line = next(last - deadline < 0 ? last : deadline);
+        patience.starting(Duration.ofNanos((line == null ? System.nanoTime() : receivedNanos) - sentNanos));
         if (line == null) {
+            String what = "was still starting at the timeout";
             throw System.nanoTime() - last < 0
-                    ? new ProgramException(Kind.NOT_READY, false, "was still starting at the timeout", program.stderr())
+                    ? new ProgramException(
+                            Kind.NOT_READY,
+                            false,
+                            patience.startsSlowly() ? Sends.ownWait(what) : what,
+                            program.stderr())
                     : failure(Kind.BROKEN, whySilent());
         }
         response(line);

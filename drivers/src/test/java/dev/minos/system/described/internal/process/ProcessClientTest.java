@@ -17,6 +17,7 @@ import dev.minos.system.described.internal.driver.Endpoints;
 import dev.minos.system.described.internal.driver.NodeShape;
 import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import dev.minos.yaml.FileMistakeException;
@@ -237,6 +238,26 @@ final class ProcessClientTest {
             pid(first, READ);
             assertEquals(Outcome.OK, second.execute(READ).outcome());
         }
+    }
+
+    @Test
+    void aStartThatOutlastsItsLimitIsTheTestbedsOwnWait() throws IOException {
+        Duration timeout = Duration.ofMillis(50);
+        try (ProcessConnector connector = connector("exec sleep 600", LONG);
+                ProcessClient client = connector.client("n1", timeout, tally)) {
+            assertFalse(isOwn(client.execute(READ)), "a store that hangs makes its client start again and again");
+        }
+        try (ProcessConnector connector = connector("exec sleep 600", timeout.dividedBy(2));
+                ProcessClient client = connector.client("n1", timeout, tally)) {
+            // Programs that are given up, and their replacements, are among these.
+            for (int i = 0; i < 5; i++) {
+                assertTrue(isOwn(client.execute(READ)));
+            }
+        }
+    }
+
+    private static boolean isOwn(Reply reply) {
+        return Sends.quotesOwnWait(String.valueOf(reply.error()));
     }
 
     @Test
