@@ -13,6 +13,7 @@ import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
 import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.system.internal.spi.StartLimit;
+import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,9 +163,26 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     @Override
     public final void start(Duration patience) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + StartLimit.of(this, patience).toNanos();
-        startNodes(deadline);
-        await(this::isReady, deadline);
-        whenReady();
+        try {
+            startNodes(deadline);
+            await(this::isReady, deadline);
+            whenReady();
+        } catch (IOException e) {
+            throw loss() == null ? withLoggedErrors(e) : e;
+        }
+    }
+
+    private IOException withLoggedErrors(IOException failure) {
+        String message = String.valueOf(failure.getMessage());
+        String logged = nodes.stream()
+                .map(node -> LoggedErrors.of(node, home(node), message))
+                .collect(Collectors.joining());
+        if (logged.isEmpty()) {
+            return failure;
+        }
+        return failure instanceof SystemFileException
+                ? new SystemFileException(message + logged)
+                : new IOException(message + logged, failure);
     }
 
     /** Called once, when the cluster serves for the first time. */
@@ -190,10 +209,8 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
         if (!crashes().isEmpty()) {
             NodeProcess.Exit exit = crashes.get(0);
             String last = new NodeOutput(home(exit.node())).lastWords();
-            throw new IOException(
-                    "Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): " + last
-                            + (exit.code() == 0 ? " (A node must stay in the foreground.)" : "")
-                            + LoggedErrors.of(exit.node(), home(exit.node()), last));
+            throw new IOException("Node " + exit.node() + " exited during startup (exit code " + exit.code() + "): "
+                    + last + (exit.code() == 0 ? " (A node must stay in the foreground.)" : ""));
         }
         String loss = loss();
         if (loss != null) {

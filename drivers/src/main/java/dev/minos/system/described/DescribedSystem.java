@@ -28,8 +28,6 @@ import dev.minos.system.described.internal.launch.Symptoms;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.Lifecycle;
 import dev.minos.system.internal.spi.Lifecycle.Readiness;
-import dev.minos.system.internal.spi.LoggedErrors;
-import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -188,13 +186,13 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         await(() -> isUp(first), deadlineNanos);
         for (String node : nodes().subList(1, nodes().size())) {
             process(node).start();
-            quotingErrors(() -> connector.join(node));
+            connector.join(node);
         }
     }
 
     @Override
     protected void whileNotReady() throws IOException {
-        quotingErrors(() -> statuses.whileNotReady(started()));
+        statuses.whileNotReady(started());
         if (untoldPort != null && System.nanoTime() - createdNanos > PORT_PATIENCE.toNanos()) {
             throw new DescriptionMismatchException(launch.location()
                     + ": The nodes are never told their port, which Minos picks. Pass {" + untoldPort.name()
@@ -223,26 +221,7 @@ public final class DescribedSystem extends ProcessSystem implements DescribedClu
         if (builds != null && upgradesOnRestart) {
             nodes().forEach(builds::upgrade);
         }
-        quotingErrors(connector::setUp);
-    }
-
-    private interface StartStep {
-        void run() throws IOException;
-    }
-
-    /** Adds the errors that the nodes have logged to the step's failure. */
-    private void quotingErrors(StartStep step) throws IOException {
-        try {
-            step.run();
-        } catch (IOException e) {
-            String message = e.getMessage()
-                    + nodes().stream()
-                            .map(node -> LoggedErrors.of(node, home(node)))
-                            .collect(Collectors.joining());
-            throw e instanceof SystemFileException
-                    ? new DescriptionMismatchException(message)
-                    : new IOException(message, e);
-        }
+        connector.setUp();
     }
 
     @Override

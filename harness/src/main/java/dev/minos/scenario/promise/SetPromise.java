@@ -9,6 +9,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.scenario.promise.internal.Findings;
 import dev.minos.scenario.promise.internal.NeedlessChanges;
 import dev.minos.scenario.promise.internal.Presence;
@@ -82,15 +83,10 @@ public final class SetPromise {
         found.shown().forEach(op -> roles.put(op.index(), fact.apply(op)));
         Operation proof = found.evidence();
         String cause = named(culprit, name).findAny().isPresent() ? "add" : "remove";
-        Operation failed = IntStream.range(0, history.size())
-                .filter(i -> history.outcome(i) == Outcome.FAIL
-                        && history.f(i).equals(cause)
-                        && history.invoked(i) < culprit.completed())
-                .mapToObj(history::operation)
-                .filter(op -> Objects.equals(op.key(), culprit.key())
-                        && named(op, name).findAny().isPresent())
-                .findFirst()
-                .orElse(null);
+        Operation failed = Claims.failedChange(
+                history,
+                culprit,
+                op -> op.f().equals(cause) && named(op, name).findAny().isPresent());
         String reason = switch (found.kind()) {
             case VALUE_FROM_NOWHERE -> failed == null ? ", which was never added" : "";
             case READ_FROM_THE_FUTURE -> ", whose add began only after the read had completed";

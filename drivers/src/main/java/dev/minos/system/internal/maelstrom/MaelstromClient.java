@@ -14,6 +14,7 @@ import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Notation;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -105,7 +106,7 @@ final class MaelstromClient implements SystemClient {
         }
         String why = obstacle.get();
         if (why != null) {
-            return Reply.fail("not sent: " + why, null);
+            return Reply.fail(Sends.notSent(why), null);
         }
         Call current = new Call(++lastId, request.f(), new CompletableFuture<>());
         call = current;

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -159,15 +160,19 @@ public final class Claims {
         return CheckResult.of(reads.size(), List.of());
     }
 
-    private CheckResult unwritten(Operation read, List<?> unwritten) {
-        Operation failed = IntStream.range(0, history.size())
+    /** The first change of the read's key that has failed, although the read may have seen it; null if there is none. */
+    public static @Nullable Operation failedChange(History history, Operation read, Predicate<Operation> isSeen) {
+        return IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) == Outcome.FAIL && history.invoked(i) < read.completed())
                 .mapToObj(history::operation)
-                .filter(op -> op.argument() != null
-                        && op.argument().equals(unwritten.get(0))
-                        && Objects.equals(op.key(), read.key()))
+                .filter(op -> Objects.equals(op.key(), read.key()) && isSeen.test(op))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private CheckResult unwritten(Operation read, List<?> unwritten) {
+        Operation failed = failedChange(
+                history, read, op -> op.argument() != null && op.argument().equals(unwritten.get(0)));
         return failed == null
                 ? broken(
                         "unwritten-value", "The " + name(read) + " " + returned(unwritten) + ".", List.of(read.index()))

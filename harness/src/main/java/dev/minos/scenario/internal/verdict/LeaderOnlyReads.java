@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.spi.Sends;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ public final class LeaderOnlyReads {
     private static final Pattern BROKEN = Pattern.compile("(?i)time(d )?out|connect|reset|closed|crash|SQLSTATE 08");
 
     /** The body of an HTTP response is recorded for the reader, and decides nothing. */
-    private static final Pattern BODY = Pattern.compile("(?s)^((?:not sent: )*HTTP \\d+): .*");
+    private static final Pattern BODY = Pattern.compile("(?s)^((?:" + Sends.notSent("") + ")*HTTP \\d+): .*");
 
     private LeaderOnlyReads() {}
 

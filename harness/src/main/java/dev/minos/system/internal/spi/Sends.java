@@ -18,7 +18,7 @@ public final class Sends implements AutoCloseable {
     public static final String SEPARATOR = "; ";
 
     /** With this, every driver begins the error of a request that never left its client. */
-    private static final String NOT_SENT = "not sent";
+    public static final String NOT_SENT = "not sent";
 
     /** Marks the error of a withheld request, as {@link Reply#MISMATCH} marks a mismatch. Histories store it. */
     private static final String WITHHELD = NOT_SENT + " by Minos: ";
@@ -73,6 +73,11 @@ public final class Sends implements AutoCloseable {
     /** What caused each further send; null if there was none. */
     public @Nullable String causes() {
         return causes.isEmpty() ? null : String.join(SEPARATOR, causes);
+    }
+
+    /** The error of a request that never left its client. */
+    public static String notSent(String why) {
+        return NOT_SENT + ": " + why;
     }
 
     /** The error of a request that a client did not even try to send, for a reason of its own. */

@@ -201,7 +201,7 @@ final class FinalChecksTest {
             int call = calls.getAndIncrement() - refusals;
             if (call < 0) {
                 return call == -1 ? slowRefusal() : Reply.fail("wedged", null);
- }
+            }
             arrivals.countDown();
             try {
                 if (arrivals.await(20, TimeUnit.SECONDS) && call < count) {

@@ -7,6 +7,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.MaelstromTasks;
+import dev.minos.system.internal.spi.Sends;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ public final class Availability {
 
     /** Requests that Minos withheld because the run had already failed do not count. */
     public Availability(History all) {
-        this.history = all.select(i -> !("not sent: " + MaelstromTasks.NODE_FAILED).equals(all.error(i)));
+        this.history =
+                all.select(i -> !Sends.notSent(MaelstromTasks.NODE_FAILED).equals(all.error(i)));
         this.unserved = IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) != Outcome.OK)
                 .filter(i -> !(history.f(i).equals(Operation.CAS) && Reply.MISMATCH.equals(history.error(i))))

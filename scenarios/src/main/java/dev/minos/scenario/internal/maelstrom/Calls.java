@@ -11,6 +11,7 @@ import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.maelstrom.Rpc;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +45,7 @@ final class Calls {
     /** False if the request was not sent, or its node was killed, paused or had crashed. */
     static boolean couldBeServed(History history, int operation) {
         String error = Objects.requireNonNullElse(history.error(operation), "");
-        return history.ended(operation) != History.NEVER && !error.startsWith("not sent") && !error.equals(STOPPED);
+        return history.ended(operation) != History.NEVER && !error.startsWith(Sends.NOT_SENT) && !error.equals(STOPPED);
     }
 
     /** Adds Maelstrom's rule that every kind of request succeeds at least once. */

@@ -6,6 +6,7 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ final class PacedClients implements WorkloadClients {
         return operation -> {
             session.pause(untilTurn(operation, session.random().nextDouble()));
             if (run.isStopping()) {
-                return Reply.fail("not sent", null);
+                return Reply.fail(Sends.NOT_SENT, null);
             }
             Reply reply = client.perform(operation);
             if (reply.outcome() == Outcome.OK && operation.verb() != OperationKind.Verb.READ) {

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.maelstrom.Rpc;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -91,7 +92,8 @@ final class ReplicatedClients implements WorkloadClients {
     private Reply send(ClientSession session, Rpc rpc) {
         String error = inform(session).error();
         if (error != null) {
-            return Reply.fail(error.startsWith("not sent") ? error : "not sent: the node has no topology", null);
+            return Reply.fail(
+                    error.startsWith(Sends.NOT_SENT) ? error : Sends.notSent("the node has no topology"), null);
         }
         return Calls.send(run, session, rpc);
     }

@@ -79,7 +79,7 @@ public final class MinosClient implements SystemClient {
             HttpExchange.Answer answer = send(http);
             return answer == null ? Reply.fail("too many redirects", home) : reply(request, answer);
         } catch (HttpExchange.NotSentException e) {
-            return Reply.fail("not sent: " + HttpExchange.reason(e), null);
+            return Reply.fail(Sends.notSent(HttpExchange.reason(e)), null);
         } catch (IOException e) {
             return unanswered(request, e);
         }

@@ -33,25 +33,25 @@ final class FaultKinds {
 
     /** Returns the call at which a plan strikes if it is a trial of the sweep, without the number of its file; otherwise "". */
     static String callOf(List<String> plan) {
-        try {
-            List<String> calls = plan.stream()
-                    .flatMap(line -> Stream.ofNullable(Plan.Step.parse(line).trigger()))
-                    .flatMap(trigger -> NthFile.parse(trigger.argument()).stream())
-                    .map(NthFile::step)
-                    .distinct()
-                    .toList();
-            return calls.size() == 1 ? calls.get(0) : "";
-        } catch (IllegalArgumentException noStep) {
-            return "";
-        }
+        List<String> calls = steps(plan)
+                .flatMap(step -> Stream.ofNullable(step.trigger()))
+                .flatMap(trigger -> NthFile.parse(trigger.argument()).stream())
+                .map(NthFile::step)
+                .distinct()
+                .toList();
+        return calls.size() == 1 ? calls.get(0) : "";
+    }
+
+    static List<String> ofPlan(List<String> plan) {
+        return of(steps(plan).map(step -> step.fault().line()));
     }
 
     /** A plan that this release cannot read has none. */
-    static List<String> ofPlan(List<String> plan) {
+    private static Stream<Plan.Step> steps(List<String> plan) {
         try {
-            return of(plan.stream().map(line -> Plan.Step.parse(line).fault().line()));
+            return plan.stream().map(Plan.Step::parse).toList().stream();
         } catch (IllegalArgumentException noStep) {
-            return List.of();
+            return Stream.empty();
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import java.io.IOException;
 import java.util.function.Supplier;
 
@@ -17,7 +18,7 @@ public interface DriverClient extends SystemClient {
 
         /** A definite failure: the request never left the client. */
         public static Completion notSent(Request request, String node, String location, IOException why) {
-            return failed(request, node, location, "not sent: " + why.getMessage());
+            return failed(request, node, location, Sends.notSent(why.getMessage()));
         }
 
         /** The same with the whole error. */

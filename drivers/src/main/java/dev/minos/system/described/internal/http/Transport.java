@@ -80,7 +80,7 @@ final class Transport implements AutoCloseable {
 
         /** The same, and never a mismatch, which a history takes for an observation of the key. */
         Call notSent(String why) {
-            return with(Reply.fail("not sent: " + why, reply.node()));
+            return with(Reply.fail(Sends.notSent(why), reply.node()));
         }
     }
 
@@ -139,7 +139,7 @@ final class Transport implements AutoCloseable {
                         .computeIfAbsent(hop.target(), target -> api.exchange(target, timeout))
                         .send(hop.ask().request(hop.path(), hop.values()));
             } catch (HttpExchange.NotSentException e) {
-                return unanswered(hop, Reply.fail("not sent: " + HttpExchange.reason(e), null));
+                return unanswered(hop, Reply.fail(Sends.notSent(HttpExchange.reason(e)), null));
             } catch (IOException e) {
                 return unanswered(hop, lost(request, HttpExchange.reason(e)));
             }

@@ -5,6 +5,7 @@ import dev.minos.system.Request;
 import dev.minos.system.Transaction;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.internal.preflight.Exchange;
+import dev.minos.system.internal.spi.Sends;
 import dev.minos.yaml.YamlMap;
 import java.sql.SQLException;
 import java.util.List;
@@ -174,7 +175,7 @@ record ErrorRules(List<Rule> rules) {
         boolean isAborted = error instanceof NegativeSum || (means == Meaning.CONFLICT && stage != Stage.CONNECTING);
         return isAborted && request instanceof Transaction
                 ? Reply.mismatch(null, -1, node)
-                : Reply.fail(stage == Stage.CONNECTING ? "not sent: " + text : text, responder);
+                : Reply.fail(stage == Stage.CONNECTING ? Sends.notSent(text) : text, responder);
     }
 
     /** Whether the server did not respond: a timeout, or SQLSTATE class 08, "connection exception". */

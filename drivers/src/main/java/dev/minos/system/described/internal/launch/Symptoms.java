@@ -5,7 +5,6 @@ import dev.minos.system.NodeOutput;
 import dev.minos.system.Port;
 import dev.minos.system.Wiring;
 import dev.minos.system.internal.preflight.Excerpt;
-import dev.minos.system.internal.spi.LoggedErrors;
 import dev.minos.system.internal.startup.LoggedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,7 +28,7 @@ public final class Symptoms {
                         + "); a node must listen on {host}, at {" + port.name() + "-port}");
             }
         }
-        lines.append(LoggedErrors.of(node, home));
+
         LoggedException.of(node, home, LogRules.general()).ifPresent(text -> lines.append("\n  " + text));
         return lines + "\n  " + node + ": end of node.log: " + Excerpt.of(new NodeOutput(home).lastWords());
     }

@@ -45,7 +45,7 @@ final class ProgramException extends IOException {
             case SILENT -> "timeout";
             case NOT_READY -> Sends.withheld(what);
             // A program may exit as it starts because the store is down.
-            case EXITED -> wasSent ? what : "not sent: " + what;
+            case EXITED -> wasSent ? what : Sends.notSent(what);
             case BROKEN -> wasSent ? what : Sends.withheld(Sends.ownWait(what));
         };
     }
