@@ -101,6 +101,32 @@ final class ExitVerdictIT {
                 "--out=" + directory.resolve("runs"));
     }
 
+    @Test
+    @TakesLong
+    void aCommandThatFailsAfterARestartDoesNotConvictAStoreThatMentionsASignal() throws Exception {
+        Path system = system("sigterm", "1");
+        Files.writeString(system, Files.readString(system) + """
+                init: [echo, INFO installed crash handlers for SIGSEGV]
+                after-start: [mkdir, '{home}/once']
+                """);
+        Path scenario = Files.writeString(directory.resolve("kill.yaml"), """
+                name: kill
+                description: One restart.
+                nodes: 1
+                workload: {keys: 10, clients: [{count: 2, rate: 50, mix: {write: 1, consistent-read: 1}}]}
+                warm-up: 1s
+                plan: ['0s +500ms kill n1']
+                expect: {consistent: linearizable}
+                """);
+        expect(
+                2,
+                "the store itself may have been ready",
+                "run",
+                scenario.toString(),
+                "--system=" + system,
+                "--out=" + directory.resolve("runs"));
+    }
+
     private void expect(int code, String text, String... arguments) throws Exception {
         try (CommandProcess command = CommandProcess.start(directory, arguments)) {
             int actual = command.exitCode();
