@@ -18,7 +18,7 @@ public interface DriverClient extends SystemClient {
 
         /** A definite failure: the request never left the client. */
         public static Completion notSent(Request request, String node, String location, IOException why) {
-            return failed(request, node, location, Sends.notSent(why.getMessage()));
+            return failed(request, node, location, Sends.notSent(String.valueOf(why.getMessage())));
         }
 
         /** The same with the whole error. */
