@@ -1,12 +1,14 @@
 package dev.minos.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.report.internal.overview.Change;
 import dev.minos.report.internal.overview.Change.Kind;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.shrink.Rate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,14 +38,14 @@ class ChangeTest {
         }
         for (List<RunVerdict> before : mixes) {
             for (List<RunVerdict> after : mixes) {
-                Kind kind = Change.of(before, after).kind();
+                Rate rate = new Rate(Collections.frequency(before, bad), 0, before.size());
+                Kind kind = Change.of(before, rate, after).kind();
                 boolean isGone = before.contains(bad) && !after.contains(bad) && after.contains(good);
-                double rate =
-                        before.size() == 1 ? 1 / 3.0 : Collections.frequency(before, bad) / (double) before.size();
-                double luck =
-                        Math.pow(rate == 1 ? 1.0 / (before.size() + 1) : 1 - rate, Collections.frequency(after, good));
-                assertEquals(isGone && luck <= 0.05, kind == Kind.FIXED);
-                assertEquals(isGone && luck > 0.05, kind == Kind.UNCONFIRMED);
+                boolean isEnough = isGone && Collections.frequency(after, good) >= rate.passesNeeded();
+                assertEquals(isEnough, kind == Kind.FIXED);
+                assertEquals(isGone && !isEnough, kind == Kind.UNCONFIRMED);
+                assertNotEquals(
+                        Kind.FIXED, Change.of(before, new Rate(0, 0, 0), after).kind(), "no replay has failed");
                 assertEquals(after.contains(bad), kind.cssClass.equals("verdict-violated"));
                 assertEquals(
                         after.contains(bad) && before.contains(good) && !before.contains(bad), kind == Kind.REGRESSED);
@@ -62,7 +64,7 @@ class ChangeTest {
     @ParameterizedTest
     @CsvSource({"1000, holds, fixed", "500, holds, fixed", "2000, holds, undecided", "1000, unchecked, undecided"})
     void onlyTheSameOrATighterBoundIsAFix(int millis, String status, String result) throws IOException {
-        assertTrue(page(bounded("violated", 1000, "violated"), bounded("expected", millis, status))
+        assertTrue(page(asReplay(bounded("violated", 1000, "violated"), "-1"), bounded("expected", millis, status))
                 .contains("1 scenario " + result));
     }
 
@@ -80,13 +82,26 @@ class ChangeTest {
         Path run = Fixtures.forbidden(directory.resolve("run"));
         Path replays = directory.resolve("replays");
         Path passed = asReplay(Fixtures.repaired(replays.resolve("a")), "-1");
-        assertTrue(page(run, replays).contains("8 passing replays"));
+        assertTrue(page(run, replays).contains("1 scenario undecided."));
         assertTrue(page(replays, run).contains("1 scenario regressed."));
         Path failed = asReplay(Fixtures.forbidden(replays.resolve("b")), "-2");
         assertTrue(page(run, replays).contains("failing. Failed runs: 1 of 1 before, 1 of 2 after."));
-        assertTrue(page(replays, passed).contains("5 passing replays"));
+        assertTrue(page(replays, passed).contains("117 passing replays"));
         assertTrue(page(failed, asReplay(Fixtures.repaired(directory.resolve("again")), "-2-1"))
                 .contains("1 scenario fixed, but"));
+    }
+
+    @Test
+    void aReplayThatFailedInAnotherWayShowsNothingAboutTheFix() throws IOException {
+        Path then = asReplay(Fixtures.forbidden(directory.resolve("then")), "-1", ",\"symptom\":\"diverged\"");
+        assertTrue(page(then, Fixtures.repaired(directory.resolve("now")))
+                .contains("undecided. Failed runs: 1 of 1 before (1 in another way"));
+    }
+
+    @Test
+    void aPassWithFewerRoundsIsNoFix() throws IOException {
+        Path then = asReplay(Fixtures.forbidden(directory.resolve("then")), "-1", ",\"rounds\":20");
+        assertTrue(page(then, Fixtures.repaired(directory.resolve("now"))).contains("undecided. The faults differ"));
     }
 
     @Test
@@ -99,7 +114,7 @@ class ChangeTest {
 
     @Test
     void aPassWithAMuchShorterFaultIsNoFix() throws IOException {
-        Path then = Fixtures.forbidden(directory.resolve("then"));
+        Path then = asReplay(Fixtures.forbidden(directory.resolve("then")), "-1");
         Path now = Fixtures.repaired(directory.resolve("now"));
         Path faults = now.resolve("faults.jsonl");
         String lines = Files.readString(faults);
@@ -145,12 +160,14 @@ class ChangeTest {
         return Files.readString(ComparisonPage.write(before, after));
     }
 
-    private static Path asReplay(Path run, String suffix) throws IOException {
+    private static Path asReplay(Path run, String suffix, String... fields) throws IOException {
         Path file = run.resolve("run.json");
         Files.writeString(
                 file,
                 Files.readString(file)
-                        .replace("\"paused-leader\"", "\"paused-leader" + suffix + "\",\"suite\":\"replay\""));
+                        .replaceFirst(
+                                "\"(paused-leader|lease)\"",
+                                "\"$1" + suffix + "\",\"suite\":\"replay\"" + String.join("", fields)));
         return run;
     }
 }

@@ -23,7 +23,7 @@ class ComparisonPageTest {
                 Fixtures.forbidden(directory.resolve("then")), Fixtures.repaired(directory.resolve("now")));
         String html = Files.readString(page);
         assertEquals(directory.resolve("now").toRealPath().resolve("comparison.html"), page);
-        assertTrue(html.contains("1 scenario fixed, but not confirmed."));
+        assertTrue(html.contains("1 scenario undecided."));
         assertTrue(html.contains("the verdict of default changed from “stale reads” to “linearizable”."));
     }
 

@@ -306,7 +306,7 @@ class ReportPageIT {
         browser.open(ComparisonPage.write(then, now));
         assertEquals(List.of(), browser.complaints());
         assertEquals(
-                "1 scenario fixed, but not confirmed.",
+                "1 scenario undecided.",
                 browser.find("#verdict h1").getText());
         String listed = browser.all("#verdict li").stream()
                 .map(WebElement::getText)

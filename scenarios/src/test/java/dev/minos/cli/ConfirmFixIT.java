@@ -84,6 +84,50 @@ final class ConfirmFixIT {
         assertTrue(compared.contains("1 scenario fixed."), compared);
     }
 
+    @Test
+    @TakesLong
+    void aFailureThatOneReplayMissesRecursInRounds(@TempDir Path directory) throws Exception {
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is not installed");
+        // The store responds with garbage after so many pauses.
+        String store = STORE.replace("* 20", "* 0").replace("host, port =", """
+ import signal
+ pauses = []
+ def resumed(*_):
+     pauses.append(1)
+     garbage.extend([b"?"] * 20 * (len(pauses) == LIMIT))
+ signal.signal(signal.SIGCONT, resumed)
+ host, port =""");
+        Files.writeString(directory.resolve("store.py"), store.replace("LIMIT", "1"));
+        Files.writeString(directory.resolve("store.yaml"), SYSTEM);
+        Files.writeString(
+                directory.resolve("short.yaml"),
+                SCENARIO.replace("time: 2s", "time: 1s") + "plan: ['200ms +200ms pause n1']\n");
+        Shell shell = new Shell(directory);
+        Shell.Said failed = shell.run("./minos run short.yaml --system store.yaml --no-preflight");
+        assertEquals(1, failed.code(), failed.text());
+
+        Files.writeString(directory.resolve("store.py"), store.replace("LIMIT", "3"));
+        String missed = shell.run(printed("replay", failed.text()).replace("--times 3", ""))
+                .text();
+        assertTrue(missed.contains("No replay has shown the failure") && !missed.contains("compare "), missed);
+        Shell.Said shrunk = shell.run(printed("shrink", missed) + " --times 2 --trials 1");
+        assertTrue(
+                shrunk.text().matches("(?s).*reproduced in 2 of 2 replays.*\nsymptom: .*\nrounds: .*"), shrunk.text());
+
+        String replay = printed("replay", shrunk.text()).replace("--times 3", "--times 2");
+        Shell.Said elsewhere = shell.run("mkdir other && cd other && ." + replay.replace(" runs/", " ../runs/"));
+        assertEquals(64, elsewhere.code(), elsewhere.text());
+        assertTrue(elsewhere.text().contains("{here}/store.py"), elsewhere.text());
+        String replayed = shell.run(replay).text();
+        assertTrue(replayed.contains("was violated; reproduced in 2 of 2"), replayed);
+
+        Files.writeString(directory.resolve("store.py"), store.replace("LIMIT", "0"));
+        Shell.Said passed = shell.run(printed("confirm", replayed).replaceFirst("--times \\d+", ""));
+        assertEquals(0, passed.code(), passed.text());
+        String compared = shell.run(printed("compare", passed.text())).text();
+        assertTrue(compared.contains("1 scenario fixed, but not confirmed."), compared);
+    }
+
     private static String printed(String label, String text) {
         Matcher line =
                 Pattern.compile("(?m)^" + label + " +(?:\\S+=\\S+ )?(minos .*)").matcher(text);

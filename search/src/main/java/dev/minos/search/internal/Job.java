@@ -95,7 +95,8 @@ final class Job extends ForwardingSystems {
      * @param isLate whether the job or the search is to end
      */
     boolean mustHeal(PlannedEpisode planned, Duration time, boolean isLate) {
-        Duration budget = isLate && !planned.isRepeat() ? LEAST_BUDGET : planned.budget();
+        boolean mayBeCut = !planned.isRepeat() || planned.fitted().rounds() > 1;
+        Duration budget = isLate && mayBeCut ? LEAST_BUDGET : planned.budget();
         SystemUnderTest running = cluster;
         boolean hasStalled = warm.running()
                 .filter(state -> planned.hasStalled(state.writeGaps().current()))
