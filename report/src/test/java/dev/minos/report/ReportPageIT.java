@@ -305,9 +305,7 @@ class ReportPageIT {
         browser.complaints();
         browser.open(ComparisonPage.write(then, now));
         assertEquals(List.of(), browser.complaints());
-        assertEquals(
-                "1 scenario undecided.",
-                browser.find("#verdict h1").getText());
+        assertEquals("1 scenario undecided.", browser.find("#verdict h1").getText());
         String listed = browser.all("#verdict li").stream()
                 .map(WebElement::getText)
                 .toList()

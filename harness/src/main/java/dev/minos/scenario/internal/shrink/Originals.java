@@ -14,7 +14,6 @@ import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -68,10 +67,16 @@ record Originals(
                 .keeping(position -> onset.follows(starts.get(position)));
         Candidate plain = alone.with(byRole.plan(), alone.tail()).readable();
         RunInfo info = RunInfo.read(run.path());
+        boolean canDelay = mayDelay
+                && info.clusterSize() > 1
+                && DELAYABLE.contains(info.network())
+                && plain.plan().steps().stream().noneMatch(Widening::delaysLinks);
+        boolean seeksLoss = kind.equals(FailureKind.LOST_WRITES)
+                && recorded.scenario().workload().kind().isOfRegisters();
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                widenings(plain, mayDelay && info.clusterSize() > 1 && DELAYABLE.contains(info.network())),
+                plain.size() == 0 ? List.of() : Widening.sets(canDelay, seeksLoss),
                 Stream.of(
                                 alone.readable(),
                                 after(EarlierEpisodes.read(run.path()), alone).readable())
@@ -91,16 +96,6 @@ record Originals(
         Candidate untried = isAged ? plain.inRounds(Repeating.untriedRounds(took)) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
         return new Originals(scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE));
-    }
-
-    private static List<Set<Widening>> widenings(Candidate faults, boolean canDelay) {
-        if (faults.size() == 0) {
-            return List.of();
-        }
-        Set<Widening> patient = Set.of(Widening.PATIENT_CLIENTS);
-        return canDelay && faults.plan().steps().stream().noneMatch(Widening::delaysLinks)
-                ? List.of(EnumSet.allOf(Widening.class), Set.of(Widening.DELAYED_LINKS), patient)
-                : List.of(patient);
     }
 
     static Candidate faults(Scenario scenario) {

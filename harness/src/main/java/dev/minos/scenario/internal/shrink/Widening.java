@@ -5,11 +5,14 @@ import dev.minos.fault.Plan;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
-/** Changes of a scenario that make it likelier that a request is in flight while the store is in a short state. */
+/** Changes of a scenario that make it likelier that a request meets a short state of the store, or that the run shows it. */
 enum Widening {
     /** Elections, repairs of logs and commits all take longer, on any machine. */
     DELAYED_LINKS {
@@ -23,26 +26,59 @@ enum Widening {
     PATIENT_CLIENTS {
         @Override
         void apply(ScenarioBuilder draft) {
-            Workload old = draft.workload;
             Duration outlasting = Collections.min(
                     List.of(Candidate.rounded(draft.plan.length()).plusSeconds(1), LONGEST_TIMEOUT));
-            draft.workload = new Workload(
-                    old.kind(),
-                    old.keys(),
-                    Collections.max(List.of(old.timeout(), outlasting)),
-                    old.groups(),
-                    old.levels(),
-                    old.systemModes(),
-                    old.maxStaleness());
+            raise(draft, 1, outlasting);
+        }
+    },
+    /** A write that is lost is not overwritten before the final reads can prove the loss. */
+    MANY_KEYS {
+        @Override
+        void apply(ScenarioBuilder draft) {
+            raise(draft, KEYS, Duration.ZERO);
         }
     };
 
+    private static final int KEYS = 500;
     private static final String ALL_LINKS = "slow all>all ";
     private static final String DELAY = "20ms";
     /** A run waits only a little longer for its clients to stop. */
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
 
     abstract void apply(ScenarioBuilder draft);
+
+    private static void raise(ScenarioBuilder draft, int keys, Duration timeout) {
+        Workload old = draft.workload;
+        draft.workload = new Workload(
+                old.kind(),
+                Math.max(old.keys(), keys),
+                Collections.max(List.of(old.timeout(), timeout)),
+                old.groups(),
+                old.levels(),
+                old.systemModes(),
+                old.maxStaleness());
+    }
+
+    /**
+     * Returns the sets of changes that are worth trying, the most promising first.
+     *
+     * @param seeksLoss whether the failure is a lost write to a register, for which all sets have many keys
+     */
+    static List<Set<Widening>> sets(boolean canDelay, boolean seeksLoss) {
+        List<Set<Widening>> sets = new ArrayList<>();
+        for (List<Widening> changes : List.of(
+                List.<Widening>of(),
+                List.of(DELAYED_LINKS, PATIENT_CLIENTS),
+                List.of(DELAYED_LINKS),
+                List.of(PATIENT_CLIENTS))) {
+            Set<Widening> set = seeksLoss ? EnumSet.of(MANY_KEYS) : EnumSet.noneOf(Widening.class);
+            changes.stream()
+                    .filter(change -> canDelay || change != DELAYED_LINKS)
+                    .forEach(set::add);
+            sets.add(set);
+        }
+        return sets.stream().distinct().toList();
+    }
 
     String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -78,6 +78,7 @@ final class CandidateTest {
                 List.of("0s +1530ms slow all>all 20ms", "1s " + KILL, AGAIN),
                 widened.plan().lines());
         assertEquals(7, widened.rounds());
+        assertEquals(500, widened.workload().keys());
         assertTrue(widened.workload().timeout().compareTo(widened.plan().length()) > 0);
     }
 
