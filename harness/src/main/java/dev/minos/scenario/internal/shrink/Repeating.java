@@ -3,8 +3,8 @@ package dev.minos.scenario.internal.shrink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +42,8 @@ final class Repeating {
     private final int replays;
     /** By the form with one round. */
     private final Map<Candidate, Score> scores = new LinkedHashMap<>();
-    /** How long a round took, by the form without widenings. */
-    private final Map<Candidate, Duration> roundTimes = new HashMap<>();
+    /** How much longer than its plan a round has taken at least, because steps wait for events, writes and restarts. */
+    private @Nullable Duration waiting;
 
     /** @param endsEarly whether a run has failed before its last round */
     private record Score(int failures, int rounds, double seconds, boolean endsEarly) {
@@ -107,7 +107,7 @@ final class Repeating {
     private Candidate highest(List<Candidate> forms, int furtherFailures) {
         return forms.stream()
                 .max(Comparator.comparingDouble(form -> (score(form).failures + furtherFailures)
-                        / (score(form).seconds + PRIOR.plus(form.time()).toMillis() / 1e3)))
+                        / (score(form).seconds + PRIOR.plus(round(form)).toMillis() / 1e3)))
                 .orElseThrow();
     }
 
@@ -124,8 +124,11 @@ final class Repeating {
     }
 
     private int within(Duration time, Candidate form) {
-        Duration round = roundTimes.getOrDefault(form.widened(Set.of()).inRounds(1), form.time());
-        return (int) Math.max(1, time.dividedBy(round.plus(PAUSE)));
+        return (int) Math.max(1, time.dividedBy(round(form).plus(PAUSE)));
+    }
+
+    private Duration round(Candidate form) {
+        return waiting == null ? form.time() : form.time().plus(waiting);
     }
 
     /** The rounds of a file that is not replayed, given the time of one. */
@@ -144,9 +147,11 @@ final class Repeating {
                         old.rounds + trial.rounds(),
                         old.seconds + trial.time().toMillis() / 1e3,
                         old.endsEarly || (trial.fails() && trial.rounds() < candidate.rounds())));
-        if (trial.outcome() == Trials.Outcome.NO_FAILURE) {
-            // A failure may cut a round short, or prolong it by a stall.
-            roundTimes.put(form.widened(Set.of()), trial.time().dividedBy(trial.rounds()));
+        if (form.size() > 0) {
+            // A stall prolongs a round, so the shortest one counts.
+            Duration excess = Collections.max(List.of(
+                    Duration.ZERO, trial.time().dividedBy(trial.rounds()).minus(form.time())));
+            waiting = waiting == null ? excess : Collections.min(List.of(waiting, excess));
         }
         return trial.fails();
     }

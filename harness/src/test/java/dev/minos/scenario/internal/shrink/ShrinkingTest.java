@@ -154,6 +154,30 @@ final class ShrinkingTest {
     }
 
     @Test
+    void aRoundThatWaitsLongIsNotRepeatedAsIfItWereShort() throws Exception {
+        List<Integer> rounds = new ArrayList<>();
+        shrink(3, new Trials() {
+            @Override
+            public Trial warm(Candidate candidate) {
+                rounds.add(candidate.rounds());
+                return new Trial(
+                        Outcome.OTHER_FAILURE, candidate.rounds(), Duration.ofSeconds(30L * candidate.rounds()));
+            }
+
+            @Override
+            public Trial fresh(Candidate candidate) {
+                return warm(candidate);
+            }
+
+            @Override
+            public boolean isLate() {
+                return false;
+            }
+        });
+        assertEquals(Set.of(1), Set.copyOf(rounds));
+    }
+
+    @Test
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
         assertEquals(
