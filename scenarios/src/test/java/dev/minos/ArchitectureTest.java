@@ -79,6 +79,9 @@ final class ArchitectureTest {
             "checker.internal.model.IgnoredResults",
             // The differences between reads of a set.
             "history.internal.column.Members",
+            // The check command tries orders of equal times, and cites the lines of joined files.
+            "history.internal.column.EqualTimes",
+            "history.internal.column.Sources",
             // The check command validates, guesses and prints the rules of --field.
             "history.internal.format.FieldRule",
             "history.internal.format.HistoryFile",

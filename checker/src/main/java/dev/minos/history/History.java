@@ -66,7 +66,8 @@ public final class History {
         return of(draft, draft.columns);
     }
 
-    static History of(HistoryDraft draft, Columns rows) {
+    /** The same with other rows. This method is not API. */
+    public static History of(HistoryDraft draft, Columns rows) {
         return new History(
                 rows,
                 new Values(draft.values),

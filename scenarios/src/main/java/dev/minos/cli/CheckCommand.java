@@ -68,6 +68,7 @@ import picocli.CommandLine.Spec;
             "run's testbed failed; 64 usage error; 65 unreadable input."
         })
 public final class CheckCommand implements Callable<Integer> {
+    private static final int FILES_NAMED = 20;
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     @Spec
@@ -284,7 +285,8 @@ public final class CheckCommand implements Callable<Integer> {
                 !json && bench == 0 && Terminal.standardOutput(out).rewritable();
         try (CheckProgress progress = showsProgress ? CheckProgress.on(out) : CheckProgress.none()) {
             HistoryJudge judge = judge(progress);
-            List<Path> files = files();
+            List<Path> left = new ArrayList<>();
+            List<Path> files = files(left);
             if (join && (bench > 0 || !files.stream().allMatch(Files::isRegularFile))) {
                 throw usage("--join needs regular files, and excludes --bench.");
             }
@@ -303,6 +305,12 @@ public final class CheckCommand implements Callable<Integer> {
                             files.stream().map(Path::normalize).distinct().toList())
                     : session.run(files);
             skipped.forEach((json ? err : out)::println);
+            left.removeAll(files);
+            if (!left.isEmpty()) {
+                String names = AnomalyText.first(left.stream(), FILES_NAMED);
+                (json ? err : out)
+                        .println("warning: not joined, since they are not named like the histories: " + names);
+            }
             return code;
         }
     }
@@ -399,7 +407,8 @@ public final class CheckCommand implements Callable<Integer> {
         };
     }
 
-    private List<Path> files() throws IOException {
+    /** @param left receives the files of directories that are not joined */
+    private List<Path> files(List<Path> left) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path path : paths) {
             if (path.toString().isEmpty()) {
@@ -416,7 +425,10 @@ public final class CheckCommand implements Callable<Integer> {
             if (found.isEmpty()) {
                 throw usage("There is no history in " + path + ".");
             }
-            files.addAll(found);
+            HistoryFiles.Clients clients =
+                    join ? HistoryFiles.Clients.in(path, found) : new HistoryFiles.Clients(found, List.of());
+            files.addAll(clients.files());
+            left.addAll(clients.others());
         }
         return files;
     }

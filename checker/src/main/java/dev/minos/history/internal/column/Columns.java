@@ -3,6 +3,7 @@ package dev.minos.history.internal.column;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import org.jspecify.annotations.Nullable;
 
 /** The columns of a history, one row an operation in the order of invocation. Written by one builder. */
 public final class Columns {
@@ -47,6 +48,11 @@ public final class Columns {
     public boolean hasIgnoredFields;
 
     public long firstLineOutOfOrder;
+
+    /** Null unless the events were sorted by time. A selection of rows keeps neither this nor the sources. */
+    public @Nullable EqualTimes ties;
+
+    public Sources sources = Sources.NONE;
 
     /** False if the order of the events means something only within each process. */
     public boolean hasRealTime = true;

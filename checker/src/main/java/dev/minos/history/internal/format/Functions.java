@@ -58,7 +58,7 @@ public final class Functions {
                     reread(to, row, names.get(f));
                 } catch (IllegalArgumentException e) {
                     long line = to.columns.invoked.get(row) + (long) to.columns.invokedLineShift.get(row);
-                    throw new HistoryFormatException(file, line, String.valueOf(e.getMessage()));
+                    throw to.columns.sources.refusal(file, line, String.valueOf(e.getMessage()));
                 }
             }
         }

@@ -5,7 +5,9 @@ import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
+import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.TextInput;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -41,6 +44,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
      * @param doubts the notes of the history that are reasons to distrust a pass
      * @param hasIgnoredFields whether the file has fields whose meaning the reader may have missed
      * @param firstLineOutOfOrder the first line whose time contradicts the order of the lines; 0 if none does
+     * @param draft what the history was made from, with the files of its lines and its equal times
      */
     public record Report(
             History history,
@@ -48,7 +52,22 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
             List<String> shadowed,
             List<String> doubts,
             boolean hasIgnoredFields,
-            long firstLineOutOfOrder) {}
+            long firstLineOutOfOrder,
+            HistoryDraft draft) {
+        public Sources sources() {
+            return draft.columns.sources;
+        }
+
+        /** Whether the events were sorted by time. */
+        public boolean isSorted() {
+            return draft.columns.ties != null;
+        }
+
+        /** A sorted history with another order of its equal times. */
+        public EqualTimes.Order order(boolean perKey, long favorite) {
+            return Objects.requireNonNull(draft.columns.ties).order(draft, perKey, favorite);
+        }
+    }
 
     /** Functions keep their names, or get those that the built-in models know. */
     public enum Naming {
@@ -89,12 +108,15 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         }
         var read = draft.columns;
         return new Report(
-                History.of(draft),
+                read.ties == null
+                        ? History.of(draft)
+                        : read.ties.order(draft, false, EqualTimes.ANY_CLIENT).history(),
                 this,
                 mapping.shadowed(),
                 mapping.doubts(),
                 read.hasIgnoredFields,
-                read.firstLineOutOfOrder);
+                read.firstLineOutOfOrder,
+                draft);
     }
 
     /** What to append to a refusal: a guess with which the file was read, and the words that only the user can explain. */

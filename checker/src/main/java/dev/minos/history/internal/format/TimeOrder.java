@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
 import dev.minos.history.internal.text.BadInput;
 import java.math.BigDecimal;
@@ -11,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Sorts events by their times. As in rows, operations that meet at one time are concurrent. One thread, one file. */
+/** Sorts events by their times, and leaves the order of equal ones to {@link EqualTimes}. One thread, one file. */
 final class TimeOrder {
-    private record Timed(BigDecimal time, boolean completes, Raw raw) {}
+    private record Timed(BigDecimal time, boolean completes, Raw raw, int sequence) {}
 
     private final List<Timed> events = new ArrayList<>();
 
@@ -24,15 +25,24 @@ final class TimeOrder {
                             ? BigDecimal.ZERO
                             : events.get(events.size() - 1).time(),
                     true,
-                    raw));
-            return;
-        } else if (raw.time == null) {
+                    raw,
+                    events.size()));
+        } else {
+            events.add(new Timed(time(raw), !invokes(raw), raw, events.size()));
+        }
+    }
+
+    static boolean invokes(Raw raw) {
+        return JepsenEvents.name(raw.type).equalsIgnoreCase("invoke");
+    }
+
+    static BigDecimal time(Raw raw) {
+        if (raw.time == null) {
             throw new IllegalArgumentException("the event has no time, so it cannot be ordered");
         }
         Number time =
                 raw.time instanceof Number number ? number : (Number) JepsenEvents.nanos(raw.time, null, "a number");
-        events.add(new Timed(
-                new BigDecimal(time.toString()), !JepsenEvents.name(raw.type).equals("invoke"), raw));
+        return new BigDecimal(time.toString());
     }
 
     /** Operations of one process may then overlap, so each is added under a number of its own and renamed afterwards. */
@@ -61,6 +71,13 @@ final class TimeOrder {
                 throw new BadInput(event.raw().line, String.valueOf(e.getMessage()));
             }
         }
+        int[] instants = new int[events.size()];
+        for (int i = 1; i < instants.length; i++) {
+            instants[i] = instants[i - 1]
+                    + events.get(i).time().compareTo(events.get(i - 1).time());
+        }
+        columns.ties = new EqualTimes(
+                instants, events.stream().mapToInt(Timed::sequence).toArray());
         for (int row = 0; row < columns.size; row++) {
             columns.process.set(row, processes.get(columns.process.get(row)).intValue());
         }

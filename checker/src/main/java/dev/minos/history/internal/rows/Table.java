@@ -40,14 +40,14 @@ public final class Table {
     }
 
     /** Adds the rows of another file, whose lines are counted on after {@code linesBefore}. */
-    public void addAll(Table other, long linesBefore) {
+    public void addAll(Table other, long linesBefore, String file) {
         other.requireColumns();
         if (!rows.isEmpty() && !other.rows.isEmpty() && unitExponent() != other.unitExponent()) {
             throw new BadInput(1, "the times have another unit than in the files before; use one for all");
         }
         unitExponent = Math.max(unitExponent, other.unitExponent);
         other.rows.forEach(row -> add(new Row(linesBefore + row.line(), row.header(), row.cells())));
-        notes.addAll(other.notes);
+        other.notes.forEach(note -> notes.add(file + ": " + note));
     }
 
     public List<Row> rows() {

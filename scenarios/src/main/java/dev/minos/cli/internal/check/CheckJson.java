@@ -103,6 +103,16 @@ public final class CheckJson {
             measures(json, modes.get(0));
         }
         texts(json, "notes", judged.notes());
+        if (judged.sources().isJoined()) {
+            Stream<Integer> listed = modes.stream()
+                    .flatMap(mode -> mode.check().anomalies().stream().limit(MAX_ANOMALIES))
+                    .flatMap(anomaly -> anomaly.operations().stream());
+            ObjectNode sources = json.putObject("sources");
+            judged.places(Stream.concat(listed, modes.stream().flatMap(JudgedMode::shown)))
+                    .forEach((index, place) -> sources.putObject(index.toString())
+                            .put("file", place.file())
+                            .put("line", place.line()));
+        }
         return judged.isOfRun() ? withVerdict(json, judged.verdict()) : json;
     }
 

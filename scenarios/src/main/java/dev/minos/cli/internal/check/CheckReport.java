@@ -85,6 +85,7 @@ public final class CheckReport {
                 notes.add(undecided + name);
             }
             mode.hints().forEach(hint -> notes.add("hint" + name + ": " + hint));
+            judged.places(mode.shown()).forEach((index, place) -> notes.add("#" + index + " is " + place));
         }
         return new CheckedHistory(
                 judged.file().toString(),

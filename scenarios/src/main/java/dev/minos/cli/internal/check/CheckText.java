@@ -19,8 +19,10 @@ public record CheckText(PrintWriter out) {
     private static final int LONGEST_LINE = 900;
 
     public void print(JudgedHistory judged) {
-        out.println(judged.file() + ": " + count(judged.operations(), "operation") + ", " + count(judged.keys(), "key")
-                + " (" + judged.format() + ")");
+        int others = judged.sources().files().size() - 1;
+        String name = judged.file() + (others > 0 ? " and " + count(others, "more file") : "");
+        out.println(name + ": " + count(judged.operations(), "operation") + ", " + count(judged.keys(), "key") + " ("
+                + judged.format() + ")");
         for (String note : judged.notes()) {
             out.println("  note: " + note);
         }
@@ -85,6 +87,9 @@ public record CheckText(PrintWriter out) {
         ModeConsistency measures = mode.result().measures();
         if (measures != null) {
             new MeasuresText(out).print(measures, judged.history());
+        }
+        if (judged.sources().isJoined()) {
+            judged.places(mode.shown()).forEach((index, place) -> printCut("    #" + index + " is " + place));
         }
     }
 

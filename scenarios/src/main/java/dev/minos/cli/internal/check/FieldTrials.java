@@ -2,7 +2,6 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.history.Format;
-import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
@@ -24,10 +23,12 @@ final class FieldTrials {
 
     static List<JudgedMode> check(HistoryJudge judge, HistoryFile source, Format format, Duration limit)
             throws IOException {
-        History history = source.read(HistoryFile.Naming.STANDARD, bytes -> {}).history();
+        HistoryFile.Report report = source.read(HistoryFile.Naming.STANDARD, bytes -> {});
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
         HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
-        return new ModelJudge(silent, source.file(), format, null).of(history).modes();
+        JoinedOrder order = JoinedOrder.of(silent, report, format);
+        return new ModelJudge(silent, source.file(), format, null)
+                .of(order.history()).modes().stream().map(order::qualify).toList();
     }
 
     /** The results of a short check; empty if it has none. */

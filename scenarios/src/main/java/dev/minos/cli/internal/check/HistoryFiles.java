@@ -8,11 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,12 +66,52 @@ public final class HistoryFiles {
         return distinct;
     }
 
+    /**
+     * The files of a directory whose histories are joined.
+     *
+     * @param files the histories, and all that is named like them: a client's file that looks like no history must be refused
+     * @param others the rest
+     */
+    public record Clients(List<Path> files, List<Path> others) {
+        /** Sorts what is below the path, given the histories that were found there. */
+        public static Clients in(Path path, List<Path> histories) throws IOException {
+            Set<String> kinds = histories.stream().map(HistoryFiles::extension).collect(Collectors.toSet());
+            Set<Path> files = new TreeSet<>(histories);
+            List<Path> others = new ArrayList<>();
+            Deque<Path> directories = new ArrayDeque<>(Files.isDirectory(path) ? List.of(path) : List.of());
+            while (!directories.isEmpty()) {
+                for (Path entry : entries(directories.pop())) {
+                    boolean isSkipped = name(entry).startsWith(".")
+                            || NO_HISTORIES.contains(name(entry))
+                            || LINKS.contains(name(entry));
+                    if (!isSkipped && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                        directories.add(entry);
+                    } else if (!isSkipped && Files.isRegularFile(entry) && kinds.contains(extension(entry))) {
+                        files.add(entry);
+                    } else if (!files.contains(entry)) {
+                        others.add(entry);
+                    }
+                }
+            }
+            return new Clients(List.copyOf(files), others);
+        }
+    }
+
+    /** Without the endings of compressed and rotated files; empty if there is none. */
+    private static String extension(Path file) {
+        String name = name(file).toLowerCase(Locale.ROOT).replaceFirst("(\\.gz|\\.\\d+)+$", "");
+        return name.contains(".") ? name.substring(name.lastIndexOf('.')) : "";
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> listed = Files.list(directory)) {
+            return listed.sorted().toList();
+        }
+    }
+
     /** The start may be a link ({@code store/latest}); links to directories below it are not followed. */
     private void search(Path directory, List<Pattern> names) throws IOException {
-        List<Path> entries;
-        try (Stream<Path> listed = Files.list(directory)) {
-            entries = listed.sorted().toList();
-        }
+        List<Path> entries = entries(directory);
         entries.stream().filter(entry -> NAMED.contains(name(entry))).forEach(unreadable::add);
         Path preferred = preferred(directory, names);
         List<Path> here = preferred == null ? others(directory, entries, names) : List.of(preferred);

@@ -8,6 +8,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.Conclusion;
@@ -125,6 +126,7 @@ public record HistoryJudge(
         HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : HistoryFile.Naming.STANDARD;
         HistoryFile.Report report = source.read(naming, progress.reading(Files.size(content)));
         History history = report.history();
+        Sources sources = report.sources();
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
@@ -134,12 +136,16 @@ public record HistoryJudge(
         }
         Judge own = run == null ? null : ownJudge(run);
         Results found;
+        List<JudgedMode> modes;
         try {
+            JoinedOrder order = JoinedOrder.of(this, report, format);
+            history = order.history();
             found = run != null && own != null
                     ? recheck(history, run, own)
                     : new ModelJudge(this, file, format, run).of(history);
+            modes = found.modes().stream().map(order::qualify).toList();
         } catch (MalformedTransactionException e) {
-            throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
+            throw sources.refusal(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             List<String> guess = run == null && isHomeMade(format)
                     ? report.source().guessFields().get(0)
@@ -149,7 +155,6 @@ public record HistoryJudge(
             throw !helps ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
         List<String> notes = new ArrayList<>(history.notes());
-        List<JudgedMode> modes = found.modes();
         if (run == null) {
             UnusedInput unused = new UnusedInput(this, format, report);
             modes = unused.warn(modes);
@@ -188,7 +193,7 @@ public record HistoryJudge(
             notes.add("--measure applies only to reads of registers, and this is '" + found.model() + "'");
         }
         return new JudgedHistory(
-                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes);
+                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes, sources);
     }
 
     /** A run is checked as its scenario says; null if an option asks for something else. */

@@ -2,9 +2,15 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.history.History;
+import dev.minos.history.internal.column.Sources;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What was found of one file.
@@ -24,10 +30,36 @@ public record JudgedHistory(
         List<JudgedMode> modes,
         RunVerdict verdict,
         boolean isOfRun,
-        List<String> notes) {
+        List<String> notes,
+        Sources sources) {
     public JudgedHistory {
         modes = List.copyOf(modes);
         notes = List.copyOf(notes);
+    }
+
+    JudgedHistory(
+            Path file,
+            String format,
+            String model,
+            History history,
+            int keys,
+            List<JudgedMode> modes,
+            RunVerdict verdict,
+            boolean isOfRun,
+            List<String> notes) {
+        this(file, format, model, history, keys, modes, verdict, isOfRun, notes, Sources.NONE);
+    }
+
+    /** The file and line of each of these indexes; empty unless the history is joined. */
+    SortedMap<Integer, Sources.Place> places(Stream<Integer> indexes) {
+        SortedMap<Integer, Sources.Place> places = new TreeMap<>();
+        Set<Integer> wanted = sources.isJoined() ? indexes.collect(Collectors.toSet()) : Set.of();
+        for (int op = 0; op < history.size() && places.size() < wanted.size(); op++) {
+            if (wanted.contains(history.index(op))) {
+                places.put(history.index(op), sources.place(history.invokedLine(op)));
+            }
+        }
+        return places;
     }
 
     int operations() {

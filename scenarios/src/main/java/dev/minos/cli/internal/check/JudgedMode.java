@@ -7,12 +7,15 @@ import dev.minos.checker.Limit;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -161,6 +164,17 @@ public record JudgedMode(
 
     List<Counterexample> counterexamples() {
         return check.verdict() instanceof Verdict.Violated violated ? violated.counterexamples() : List.of();
+    }
+
+    /** The indexes of the operations that are shown: of the first anomaly of each name, and of the measures. */
+    Stream<Integer> shown() {
+        Set<String> names = new HashSet<>();
+        Stream<Integer> ofAnomalies = counterexamples().isEmpty()
+                ? check.anomalies().stream()
+                        .filter(one -> names.add(one.name()))
+                        .flatMap(one -> one.operations().stream())
+                : counterexamples().get(0).shown().stream().map(Operation::index);
+        return Stream.concat(ofAnomalies, MeasuresText.cited(result.measures()));
     }
 
     /** What is impossible, or why it is not known; null for a linearizable history. */

@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.result.SessionCoverage;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The measures of {@code minos check --measure} of one mode, as a person reads them (docs/design/measures.md). */
@@ -40,6 +41,24 @@ record MeasuresText(PrintWriter out) {
         line("writes never seen", number(losses.lost()), losses.lostEvidence());
         line("deleted, yet seen", number(losses.resurrected()), losses.resurrectedEvidence());
         line("failed, yet seen", number(losses.failedButSeen()), losses.failedEvidence());
+    }
+
+    /** The indexes of the operations that the measures name. */
+    static Stream<Integer> cited(@Nullable ModeConsistency measured) {
+        if (measured == null) {
+            return Stream.empty();
+        }
+        Losses losses = measured.losses();
+        Stream<@Nullable Evidence> others = Stream.of(
+                measured.delta().evidence(),
+                measured.gamma().evidence(),
+                measured.versions().evidence(),
+                measured.sequential().evidence(),
+                losses.lostEvidence(),
+                losses.resurrectedEvidence(),
+                losses.failedEvidence());
+        return Stream.concat(others, measured.sessions().guarantees().stream().map(Sessions.Tally::evidence))
+                .flatMap(evidence -> evidence == null ? Stream.empty() : evidence.operations().stream());
     }
 
     private void line(String name, String value, @Nullable Evidence evidence) {

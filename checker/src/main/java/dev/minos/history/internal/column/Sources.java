@@ -1,0 +1,53 @@
+package dev.minos.history.internal.column;
+
+import dev.minos.history.HistoryFormatException;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The files of a joined history, whose lines are counted on from file to file.
+ *
+ * @param files each file by the number of lines before it; empty if the history is not joined
+ * @param sorted those of these numbers whose files have their events in the order of time
+ */
+public record Sources(NavigableMap<Long, String> files, Set<Long> sorted, List<Tear> tears) {
+    public static final Sources NONE = new Sources(new TreeMap<>(), Set.of(), List.of());
+
+    /** A line in its own file. */
+    public record Place(String file, long line) {
+        @Override
+        public String toString() {
+            return file + ":" + line;
+        }
+    }
+
+    /** A torn last line, which {@code hidesUpdate} if the history lacks an update that it may stand for. */
+    public record Tear(long line, boolean hidesUpdate) {}
+
+    public boolean isJoined() {
+        return !files.isEmpty();
+    }
+
+    /** The number of lines before the file of this line. */
+    public long start(long line) {
+        return Objects.requireNonNullElse(files.lowerKey(line), 0L);
+    }
+
+    /** The same if that file is in the order of time, and otherwise -1. */
+    long sortedFile(long line) {
+        return sorted.contains(start(line)) ? start(line) : -1;
+    }
+
+    public Place place(long line) {
+        return new Place(Objects.requireNonNull(files.get(start(line))), line - start(line));
+    }
+
+    /** @param file the name of a history that is not joined */
+    public HistoryFormatException refusal(String file, long line, String problem) {
+        Place place = isJoined() ? place(line) : new Place(file, line);
+        return new HistoryFormatException(place.file(), place.line(), problem);
+    }
+}

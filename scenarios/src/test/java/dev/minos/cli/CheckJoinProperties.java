@@ -1,0 +1,339 @@
+package dev.minos.cli;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.minos.history.History;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.format.HistoryFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code minos check --join} loses nothing in silence, and invents no order. */
+class CheckJoinProperties {
+    /** An event in a table of this test: {@code <1 ok read x a 20>}. */
+    private static final Pattern EVENT = Pattern.compile("<(\\d) (\\w+) (\\w+) (\\w+) (\\w+) (\\d+)>");
+
+    private record Event(int process, String type, String f, String key, String value, int time) {
+        @Override
+        public String toString() {
+            return "<%d %s %s %s %s %d>".formatted(process, type, f, key, value, time);
+        }
+    }
+
+    @Property(tries = 60, seed = "1", shrinking = ShrinkingMode.OFF)
+    void filesAboutOtherKeysChangeNoVerdict(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        int tick = 1 + random.nextInt(12);
+        String own = text(run(random, 1 + random.nextInt(3), "x", tick, 4));
+        String others = text(run(random, 2, "y", tick, 0)) + " & " + text(run(random, 1, "z", tick, 0));
+        String joined = check(random.nextBoolean() ? own + " & " + others : others + " & " + own, "--join");
+        assertEquals(check(own).charAt(0), joined.charAt(0), own + " & " + others + "\n" + joined);
+    }
+
+    @Property(tries = 60, seed = "1", shrinking = ShrinkingMode.OFF)
+    void splittingByClientKeepsTheVerdictOfExactTimes(@ForAll long seed) throws IOException {
+        List<Event> events = run(new Random(seed), 3, "xy", 1, 4);
+        String joined = check(byClient(events), "--join");
+        assertEquals(check(text(events)).charAt(0), joined.charAt(0), events + "\n" + joined);
+    }
+
+    @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
+    void splittingRowsByClientKeepsTheVerdictOfAnyTimes(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        String header = "process,f,key,value,start,end;";
+        StringBuilder all = new StringBuilder(header);
+        Map<Integer, String> clients = new TreeMap<>();
+        for (Call call : operations(run(random, 3, "xy", 1 + random.nextInt(4), 3))) {
+            Event end = call.end();
+            String row = "%d,%s,%s,%s,%d,%d;"
+                    .formatted(
+                            end.process(),
+                            end.f(),
+                            end.key(),
+                            end.value().replace("nil", ""),
+                            call.start(),
+                            end.time());
+            all.append(row);
+            clients.put(end.process(), clients.getOrDefault(end.process(), header) + row);
+        }
+        String joined = check(String.join(" & ", clients.values()), "--join");
+        assertEquals(check(all.toString()).charAt(0), joined.charAt(0), all + "\n" + joined);
+    }
+
+    /** The clock cannot show what the order between clients proved, but all else stays. */
+    @Property(tries = 150, seed = "1", shrinking = ShrinkingMode.OFF)
+    void aCoarseClockNeitherInventsAViolationNorHidesOneInSilence(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        List<Event> events = run(random, 3, random.nextBoolean() ? "x" : "xy", 2 + random.nextInt(30), 5);
+        String joined = check(byClient(events), "--join");
+        if (joined.startsWith("1")) {
+            assertEquals('1', check(text(events)).charAt(0), events + "\n" + joined);
+        } else if (!joined.contains("warning:")) {
+            assertTrue(isLinearizable(operations(events), Map.of()), events + "\n" + joined);
+        }
+        if (isLinearizable(operations(events), Map.of())) {
+            assertNotEquals('1', joined.charAt(0), events + "\n" + joined);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            <1 invoke write x a 1><1 ok write x a 5><1 invoke read x nil 5><1 ok read x a 5> & <2 invoke write x b 1><2 ok write x b 5><2 invoke read x nil 5><2 ok read x nil 5> | ^1
+            <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x b 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x a 5> | ^0.*warning: .*same time
+            <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x a 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x b 5> | ^0(?!.*warning)
+            <1 invoke write x a 1><1 ok write x a 5> & <2 invoke read x nil 5><2 ok read x nil 5> | ^0(?!.*warning)
+            <1 invoke read x nil 5><1 ok read x nil 9><2 invoke write x a 1><2 ok write x a 5><3 invoke read x nil 5><3 ok read x nil 6> & <4 invoke read y nil 1> | ^0
+            """)
+    void equalTimesKeepTheOrderOfEachClientOnly(String files, String pattern) throws IOException {
+        assertFinds(pattern, check(files, "--join"));
+    }
+
+    @Test
+    void keysGetNoOrderAmongEachOtherUnlessTheModelSeparatesThem(@TempDir Path directory) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (String key : List.of("x", "y")) {
+            String write = "<1 invoke write K a 5><1 ok write K a 5>".replace("K", key);
+            files.add(Files.writeString(directory.resolve(key), expanded(write + write)));
+        }
+        History history = new HistoryFile(files.get(0), ReadOptions.detect(), List.of(), files.subList(1, 2))
+                .read(HistoryFile.Naming.STANDARD, bytes -> {})
+                .history();
+        long ordered = 0;
+        for (int a = 0; a < history.size(); a++) {
+            for (int b = 0; b < history.size(); b++) {
+                if (history.completed(a) < history.invoked(b)) {
+                    assertEquals(history.key(a), history.key(b));
+                    ordered++;
+                }
+            }
+        }
+        assertEquals(1, ordered);
+    }
+
+    @Test
+    void sortingOneFileKeepsTheOrderOfEachProcess() throws IOException {
+        String file = "<1 invoke write x a 1><1 ok write x a 5><1 invoke read x nil 5><1 ok read x nil 5>";
+        assertFinds("^1", check(file, "--field", "order=time"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            <1 invoke write x a 1><1 ok write x a 2> & refused;<2 invoke read x nil 3><2 ok read x nil 4> | ^65.*c1.txt:1: unrecognized
+            refused;<2 invoke read x nil 3><2 ok read x nil 4> & <1 invoke write x a 1><1 ok write x a 2> | ^65.*c0.txt:1: unrecognized
+            f,key,value,start,end;put,x,a,1,2; & get,x,,3,4; | ^65.*c1.txt:1: expected a header
+            f,key,value,start,end;put,x,a,1,2; & get,x,,3,4;f,key,value,start,end;get,x,a,5,6; | ^65.*c1.txt:1: .*above the header
+            f,key,value,start,end;put,x,a,1,2; & started;f,key,value,start,end;get,x,,3,4; | ^1
+            f,key,value,start,end;put,x,a,1,2;get,x,a,3,4; & ; | ^0.*c1.txt has no operation
+            f,key,value,start,end;put,x,a,1,2; & f,key,value,start,end;put,x,b,3;get,x,a,5,6; | ^0.*c1.txt: rows that stop.*line 2
+            """)
+    void everyFileOfADirectoryIsReadOrRefused(String files, String pattern) throws IOException {
+        assertFinds(pattern, check(files, "--join"));
+    }
+
+    @Test
+    void filesOfAnotherKindAreNamed() throws IOException {
+        String file = "<1 invoke write x a 1><1 ok write x a 2><1 invoke read x nil 3><1 ok read x a 4>";
+        assertFinds("^0.*warning: .*not joined.*c9.out", check(Map.of("c0.jsonl", file, "c9.out", "?"), "--join"));
+        assertFinds("^65.*c0.jsonl.1:1", check(Map.of("c0.jsonl", file, "c0.jsonl.1", "?"), "--join"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                                        | b | ^0.*c1.txt:2 is torn
+            <2 invoke write x b 3>{'pro                                                                   | c | ^1.*warning: .*c1.txt:2
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'read','k            | c | ^1
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','key':'x','value':'b','time':5 | b | ^0
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','key':'x','value':'b'          | c | ^1
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','value':'b','ke                | b | ^2.*c1.txt:3
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','key':'x','value':'b           | b | ^2.*c1.txt:3
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv                              | a | ^0.*c1.txt:3 is torn
+            <2 invoke read x nil 3><2 ok read x nil 4>{'process':2,'type':'inv                            | a | ^1
+            <2 invoke read x nil 30><2 ok read x a 40>{'process':2,'type':'inv                            | c | ^1
+            {                                                                                             | b | ^2
+            <2 invoke read x nil 3>{'process':2,'type':'ok;                                               | a | ^65.*c1.txt:2
+            <2 invoke read x nil 3>{'process':2,'type':'ok'}                                              | a | ^65.*c1.txt:2
+            <2 invoke read x nil 3>Killed                                                                 | a | ^65.*c1.txt:2
+            """)
+    void aTornEventMayHaveHappened(String torn, String read, String pattern) throws IOException {
+        String other = "<1 invoke write x a 1><1 ok write x a 2><1 invoke read x nil 8><1 ok read x " + read + " 9>";
+        assertFinds(pattern, check(other + " & " + torn, "--join"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            2,put,x,b,50,60,ok    | a | ^1
+            2,put,x,b,50,60,fa    | a | ^0.*c1.txt:3 is torn
+            2,put,x,b,50,60,      | a | ^0.*c1.txt:3 is torn
+            2,put,x,b,50,6        | b | ^0
+            2,put,x,b,50,6        | c | ^1
+            2,put,x,b,5           | b | ^0
+            2,put,x,b             | b | ^2.*c1.txt:3
+            2,put,x,'b,           | b | ^2.*c1.txt:3
+            2,get,x,b,50,60       | a | ^0
+            2,get,x               | b | ^1
+            2                     | a | ^0.*c1.txt:3 is torn
+            """)
+    void aTornRowMayHaveHappened(String torn, String read, String pattern) throws IOException {
+        String header = "process,f,key,value,start,end,outcome;";
+        String other = header + "1,put,x,a,10,20,ok;1,get,x," + read + ",80,90,ok;";
+        assertFinds(pattern, check(other + " & " + header + "2,get,x,a,30,40,ok;" + torn, "--join"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            f,value,start,end;get,b,80,90; & f,value,start,end;put,a,10,20;put,b,30,4 | ^0.*c1.txt:3 is torn
+            f,value,start,end,error;put,a,1,2; & f,value,start,end,error;get,a,3,4;get,b,5,6 | ^1
+            {'f':'get','value':2,'start':8,'end':9}; & {'f':'put','value':1,'start':1,'end':2};{'f':'put','value':2,'start':3,'end':4 | ^0.*c1.txt:2 is torn
+            {:process 1 :type :invoke :f :read :time 8};{:process 1 :type :ok :f :read :value 2 :time 9}; & {:process 2 :type :invoke :f :write :value 2 :time 3 :no | ^0.*c1.txt:1 is torn
+            """)
+    void everyFormatMayEndInATornLine(String files, String pattern) throws IOException {
+        assertFinds(pattern, check(files, "--join"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            <1 invoke read x nil 8><1 ok read x nil 9> & ;<2 invoke write x a 1><2 ok write x a 2> | --join | #4 process 2.*#1 process 1.*#1 is \\S*c0.txt:1\\s+#4 is \\S*c1.txt:2
+            <1 invoke read x nil 8><1 ok read x nil 9> & ;<2 invoke write x a 1><2 ok write x a 2> | --json | "sources":\\{"1":\\{"file":"[^"]*c0.txt","line":1},"4":\\{"file":"[^"]*c1.txt","line":2}
+            f,value,start,end;get,,8,9; & f,value,start,end;put,a,1,2; | --join | #2 is \\S*c0.txt:2\\s+#4 is \\S*c1.txt:2
+            {'f':'txn','value':[['append',1,1]],'start':1,'end':2}; & ;{'f':'txn','value':[['r',1,[7]]],'start':3,'end':4}; | --join | #3 is \\S*c1.txt:2
+            {'f':'txn','value':[['append',1,1]],'start':1,'end':2}; & ;{'f':'txn','value':[['append',1]],'start':3,'end':4}; | --join | ^65.*c1.txt:2
+            """)
+    void operationsAreCitedByTheirOwnFileAndLine(String files, String option, String pattern) throws IOException {
+        assertFinds(pattern, option.equals("--join") ? check(files, option) : check(files, "--join", option));
+    }
+
+    /** Clients of a register whose clock ticks every few events. One read in {@code wrong} is of the initial value. */
+    private static List<Event> run(Random random, int clients, String keys, int tick, int wrong) {
+        List<Event> events = new ArrayList<>();
+        Map<Integer, Event> open = new HashMap<>();
+        Map<String, String> state = new HashMap<>();
+        while (events.size() < 14 || !open.isEmpty()) {
+            int client = random.nextInt(clients);
+            Event call = open.remove(client);
+            int time = events.size() / tick;
+            if (call != null) {
+                if (call.f().equals("write")) {
+                    state.put(call.key(), call.value());
+                }
+                boolean isWrong = call.f().equals("read") && wrong > 0 && random.nextInt(wrong) == 0;
+                String value = isWrong ? "nil" : state.getOrDefault(call.key(), "nil");
+                events.add(new Event(client, "ok", call.f(), call.key(), value, time));
+            } else if (events.size() < 14) {
+                String key = String.valueOf(keys.charAt(random.nextInt(keys.length())));
+                boolean reads = events.size() > 11 || (!events.isEmpty() && random.nextBoolean());
+                call = new Event(
+                        client, "invoke", reads ? "read" : "write", key, reads ? "nil" : "v" + events.size(), time);
+                open.put(client, call);
+                events.add(call);
+            }
+        }
+        return events;
+    }
+
+    private record Call(int start, Event end) {}
+
+    private static List<Call> operations(List<Event> events) {
+        Map<Integer, Integer> starts = new HashMap<>();
+        List<Call> calls = new ArrayList<>();
+        for (Event event : events) {
+            if (event.type().equals("ok")) {
+                calls.add(new Call(starts.get(event.process()), event));
+            }
+            starts.put(event.process(), event.time());
+        }
+        return calls;
+    }
+
+    /** Brute force for each key, with exactly what the files say: the times, and the order of each client. */
+    private static boolean isLinearizable(List<Call> calls, Map<String, String> state) {
+        for (Call next : calls) {
+            Event end = next.end();
+            boolean isNext = calls.subList(0, calls.indexOf(next)).stream()
+                    .filter(other -> other.end().key().equals(end.key()))
+                    .noneMatch(other ->
+                            other.end().time() < next.start() || other.end().process() == end.process());
+            if (isNext && (end.f().equals("write") || end.value().equals(state.getOrDefault(end.key(), "nil")))) {
+                List<Call> rest = new ArrayList<>(calls);
+                rest.remove(next);
+                Map<String, String> after = new HashMap<>(state);
+                after.put(end.key(), end.value());
+                if (isLinearizable(rest, after)) {
+                    return true;
+                }
+            }
+        }
+        return calls.isEmpty();
+    }
+
+    private static String text(List<Event> events) {
+        return events.stream().map(Event::toString).collect(joining());
+    }
+
+    private static String byClient(List<Event> events) {
+        return events.stream().collect(groupingBy(Event::process)).values().stream()
+                .map(CheckJoinProperties::text)
+                .collect(joining(" & "));
+    }
+
+    private static void assertFinds(String pattern, String output) {
+        assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(output).find(), output);
+    }
+
+    /** An ampersand separates the files of a directory, and a semicolon ends a line. */
+    private static String check(String texts, String... options) throws IOException {
+        Map<String, String> files = new HashMap<>();
+        for (String text : texts.split(" & ", -1)) {
+            files.put("c" + files.size() + ".txt", text);
+        }
+        return check(files, options);
+    }
+
+    /** Returns the exit code and the output. */
+    private static String check(Map<String, String> files, String... options) throws IOException {
+        Path directory = Files.createTempDirectory("clients");
+        try {
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                Files.writeString(directory.resolve(file.getKey()), expanded(file.getValue()));
+            }
+            StringWriter output = new StringWriter();
+            PrintWriter to = new PrintWriter(output);
+            Stream<String> words = Stream.concat(Stream.of("check", directory.toString()), Stream.of(options));
+            return Main.execute(to, to, words.toArray(String[]::new)) + " " + output;
+        } finally {
+            try (Stream<Path> all = Files.walk(directory)) {
+                for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private static String expanded(String text) {
+        String json = EVENT.matcher(text)
+                .replaceAll("{'process':$1,'type':'$2','f':'$3','key':'$4','value':'$5','time':$6};");
+        return json.replace("'nil'", "null").replace(';', '\n').replace('\'', '"');
+    }
+}
