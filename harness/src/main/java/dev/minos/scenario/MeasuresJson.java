@@ -35,7 +35,9 @@ public final class MeasuresJson {
         ObjectNode sessions = json.putObject("sessions");
         for (Sessions.Tally tally : measured.sessions().guarantees()) {
             ObjectNode one = sessions.putObject(tally.guarantee().words().replace(' ', '-'));
-            one.put("violations", tally.operations()).put("sessions", tally.sessions());
+            one.put("violations", tally.operations())
+                    .put("sessions", tally.sessions())
+                    .put("tested", tally.tested());
             evidence(one, tally.evidence());
         }
         losses(json.putObject("losses"), measured.losses());

@@ -210,7 +210,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--measure",
             description = "Measure how far each mode is from linearizable: staleness, delta, gamma, k, sequential"
-                    + " consistency, session guarantees, lost writes (docs/design/measures.md; register models)."
+                    + " consistency, session guarantees, writes never seen (docs/design/measures.md; register models)."
                     + " Implies --exhaustive.")
     private boolean measure;
 

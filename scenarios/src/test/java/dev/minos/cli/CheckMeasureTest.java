@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import dev.minos.checker.measure.Sessions;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckMeasureTest {
     @TempDir
@@ -122,6 +126,62 @@ class CheckMeasureTest {
             assertTrue(text.contains("monotonic writes     not tested"), text);
             assertTrue(text.contains("writes follow reads  not tested"), text);
         }
+    }
+
+    /** Each operation is a process, w or r, and a value; the guarantees are named by their initials. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1wa 2ra             | ''
+            1wa 1ra             | ryw
+            2r- 2r- 1wa         | ''
+            1wa 2ra 2ra         | mr
+            1wa 2ra 2ra 1wb     | mr
+            1wa 1wb 2rb 2rb     | mr mw
+            1wa 3ra 3ra 3wb     | mr
+            1wa 3ra 3wb 2rb 2rb | mr wfr
+            """)
+    void aSessionGuaranteeIsTestedIfAReadCouldHaveViolatedIt(String operations, String tested) throws IOException {
+        String file = write(operations);
+        check("check", "--measure", "--json", file);
+        JsonNode sessions = new ObjectMapper().readTree(out.toString()).at("/measures/sessions");
+        check("check", "--measure", file);
+        for (Sessions.Guarantee guarantee : Sessions.Guarantee.values()) {
+            boolean isTested =
+                    List.of(tested.split(" ", -1)).contains(guarantee.words().replaceAll("(\\w)\\w* ?", "$1"));
+            String line = "%-20s %s".formatted(guarantee.words(), isTested ? "no violation seen" : "not tested");
+            assertTrue(out.toString().contains(line), out::toString);
+            assertEquals(
+                    BooleanNode.valueOf(isTested),
+                    sessions.path(guarantee.words().replace(' ', '-')).get("tested"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1wa 1wb 2ra 1wc 2rc, 0", "1wa 1wb 2ra 1wc 2ra, 2"})
+    void aWriteThatALaggingReaderSkippedIsNotLost(String operations, int lost) throws IOException {
+        assertEquals(1, check("check", "--measure", "--json", write(operations)));
+        assertEquals(
+                lost,
+                new ObjectMapper()
+                        .readTree(out.toString())
+                        .at("/measures/losses/lost/count")
+                        .asInt(-1));
+    }
+
+    private String write(String operations) throws IOException {
+        HistoryBuilder history = History.builder();
+        for (String op : operations.split(" ", -1)) {
+            int process = op.charAt(0) - '0';
+            String value = op.endsWith("-") ? null : op.substring(2);
+            if (op.charAt(1) == 'w') {
+                history.invoke(process, "write", "x", value).ok(process);
+            } else {
+                history.invoke(process, "read", "x").ok(process, value);
+            }
+        }
+        Path file = directory.resolve("sessions.jsonl");
+        Histories.writeJsonl(history.build(), file);
+        return file.toString();
     }
 
     @Test

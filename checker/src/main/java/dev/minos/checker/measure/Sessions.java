@@ -40,12 +40,19 @@ public record Sessions(List<Tally> guarantees) {
      * @param operations how many operations violated it
      * @param sessions how many processes they belong to
      * @param evidence evidence of the first; null if there are none
+     * @param tested whether any observation could have violated it; if not, 0 violations mean nothing
      */
     public record Tally(
             Guarantee guarantee,
             int operations,
             int sessions,
-            @Nullable Evidence evidence) {}
+            @Nullable Evidence evidence,
+            boolean tested) {
+        /** A guarantee that was tested. */
+        public Tally(Guarantee guarantee, int operations, int sessions, @Nullable Evidence evidence) {
+            this(guarantee, operations, sessions, evidence, true);
+        }
+    }
 
     /** The violations of that guarantee. */
     public Tally of(Guarantee guarantee) {

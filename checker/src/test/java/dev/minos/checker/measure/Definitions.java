@@ -173,8 +173,13 @@ public final class Definitions {
                 && Objects.equals(onlyWriter(value(write)), write)
                 && all.stream().noneMatch(op -> observes(op) && Objects.equals(saw(op), value(write)))
                 && all.stream()
+                        .filter(op -> sets(op) || isNewerThanAllThatWasSeen(write))
                         .anyMatch(op ->
                                 observes(op) && op.invoked() > write.completed() && olderThan(op, write.invoked()));
+    }
+
+    private boolean isNewerThanAllThatWasSeen(Operation write) {
+        return all.stream().filter(op -> observes(op) && isPossible(op)).allMatch(op -> olderThan(op, write.invoked()));
     }
 
     int resurrected() {

@@ -7,10 +7,8 @@ import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.SessionCoverage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** How far each mode was from linearizable: what docs/design/measures.md explains, side by side. */
 public final class MeasuresSection {
@@ -36,7 +34,7 @@ public final class MeasuresSection {
                     "Violations: a write was seen without a value that its process had read before."),
             Terms.number(
                     "writes never seen",
-                    "Acknowledged writes that later reads of this mode should have seen, and none did."),
+                    "Acknowledged writes that the reads of this mode never caught up with, or that a later CAS missed."),
             Terms.number("resurrected values", "Values that were read after they had been deleted."),
             Terms.number("failed writes seen", "Writes that definitely failed, but whose value was read."));
 
@@ -71,12 +69,12 @@ public final class MeasuresSection {
     private Markup row(ModeResult verdict) {
         JsonNode measures = run.measures(verdict);
         List<Markup> counts = new ArrayList<>();
-        Set<Guarantee> tested = SessionCoverage.tested(run.history(), verdict.mode());
+
         for (Guarantee guarantee : Guarantee.values()) {
-            JsonNode count = measures.path("sessions")
-                    .path(guarantee.words().replace(' ', '-'))
-                    .path("violations");
-            boolean isTested = count.asLong() > 0 || tested.contains(guarantee);
+            JsonNode tally = measures.path("sessions").path(guarantee.words().replace(' ', '-'));
+            JsonNode count = tally.path("violations");
+            // Runs of earlier releases do not record it.
+            boolean isTested = tally.path("tested").asBoolean(true);
             counts.add(isTested ? count(count) : Markup.of("<td class=\"n\">not tested</td>"));
         }
         for (String loss : LOSSES) {

@@ -86,7 +86,7 @@ public record CheckText(PrintWriter out) {
         mode.warnings().forEach(warning -> printCut("    warning: " + warning));
         ModeConsistency measures = mode.result().measures();
         if (measures != null) {
-            new MeasuresText(out).print(measures, judged.history());
+            new MeasuresText(out).print(measures);
         }
         if (judged.sources().isJoined()) {
             judged.places(mode.shown()).forEach((index, place) -> printCut("    #" + index + " is " + place));

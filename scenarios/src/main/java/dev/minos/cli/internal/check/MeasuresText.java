@@ -8,18 +8,15 @@ import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.Sessions;
 import dev.minos.checker.measure.VersionBounds;
-import dev.minos.history.History;
 import dev.minos.scenario.internal.result.AnomalyText;
-import dev.minos.scenario.internal.result.SessionCoverage;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The measures of {@code minos check --measure} of one mode, as a person reads them (docs/design/measures.md). */
 record MeasuresText(PrintWriter out) {
-    void print(ModeConsistency measured, History history) {
+    void print(ModeConsistency measured) {
         ReadStaleness reads = measured.staleness();
         line("stale reads", staleness(reads), null);
         line("delta", relaxation(measured.delta()), measured.delta().evidence());
@@ -29,10 +26,10 @@ record MeasuresText(PrintWriter out) {
                 "sequential",
                 sequential(measured.sequential()),
                 measured.sequential().evidence());
-        Set<Sessions.Guarantee> tested = SessionCoverage.tested(history, measured.mode());
+
         for (Sessions.Tally tally : measured.sessions().guarantees()) {
             String broken = tally.operations() == 0
-                    ? tested.contains(tally.guarantee()) ? "no violation seen" : "not tested"
+                    ? tally.tested() ? "no violation seen" : "not tested"
                     : "violated by " + CheckText.count(tally.operations(), "operation") + " in "
                             + CheckText.count(tally.sessions(), "session");
             line(tally.guarantee().words(), broken, tally.evidence());

@@ -53,6 +53,7 @@ final class KeyMeasurement {
     /** Measures everything of the key, which is part {@code part} of {@code partition}. */
     void measure(Finding verdict, Partition partition, int part) {
         new KeyStaleness(key).measure(staleness);
+        sessions.addTested(SessionCoverage.tested(key));
         answer = verdict.answer();
         if (answer == Answer.YES) {
             return;

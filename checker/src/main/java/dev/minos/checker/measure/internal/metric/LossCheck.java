@@ -15,6 +15,7 @@ import dev.minos.history.Outcome;
 import dev.minos.history.Partition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** Finds the losses of one key; see {@link Losses} for what they are. O(n log n). */
@@ -29,6 +30,10 @@ final class LossCheck {
     private int count;
     /** Of the observations from this one on, the one of the oldest value. */
     private final int[] oldest;
+    /** The same of those that changed the value, if there are any. */
+    private final int[] oldestUpdate;
+    /** When the newest value that was ever observed was proved. */
+    private int newest = Versions.NONE;
 
     private LossCheck(Key key) {
         this.key = key;
@@ -39,15 +44,24 @@ final class LossCheck {
         for (int op = 0; op < h.size; op++) {
             int value = key.saw(op);
             int proved = value == Key.NONE ? NEVER : versions.latestProof(value, h.completed[op]);
+            newest = value == Key.NONE ? newest : Math.max(newest, proved);
             if (proved != NEVER && (proved != Versions.NONE || value == h.initial)) {
                 age[count] = proved;
                 observers[count++] = op;
             }
         }
-        this.oldest = new int[count];
+        this.oldest = oldest(op -> true);
+        this.oldestUpdate = oldest(op -> h.effect[op] != KEEP);
+    }
+
+    private int[] oldest(IntPredicate counts) {
+        int[] from = new int[count + 1];
+        from[count] = Key.NONE;
         for (int i = count - 1; i >= 0; i--) {
-            oldest[i] = i == count - 1 || age[i] < age[oldest[i + 1]] ? i : oldest[i + 1];
+            boolean isOlder = from[i + 1] == Key.NONE || age[i] < age[from[i + 1]];
+            from[i] = isOlder && counts.test(observers[i]) ? i : from[i + 1];
         }
+        return from;
     }
 
     /** What was lost of the part {@code part} of {@code partition}, which {@code key} is the normal form of. */
@@ -83,11 +97,14 @@ final class LossCheck {
         return new Losses(lost, evidence, 0, null, 0, null);
     }
 
-    /** An observation begun after {@code op} was complete, of a value proved before {@code op} began. */
+    /**
+     * An observation begun after {@code op} was complete, of a value proved before {@code op} began. A read that only lags
+     * is no witness: it counts only if nothing newer was ever observed.
+     */
     private int olderSeenAfter(int op) {
         int low = ByTime.firstAfter(observers, 0, count, h.invoked, h.completed[op]);
-        boolean found = low < count && age[oldest[low]] < h.invoked[op];
-        return found ? observers[oldest[low]] : Key.NONE;
+        int witness = (newest < h.invoked[op] ? oldest : oldestUpdate)[low];
+        return witness != Key.NONE && age[witness] < h.invoked[op] ? observers[witness] : Key.NONE;
     }
 
     private Losses resurrected() {

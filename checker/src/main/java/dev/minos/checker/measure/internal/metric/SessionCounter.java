@@ -6,6 +6,7 @@ import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.checker.measure.Sessions.Tally;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,11 @@ final class SessionCounter {
     private final Map<Guarantee, Set<Integer>> processes = new EnumMap<>(Guarantee.class);
     private final Map<Guarantee, Integer> operations = new EnumMap<>(Guarantee.class);
     private final Map<Guarantee, Evidence> first = new EnumMap<>(Guarantee.class);
+    private final Set<Guarantee> tested = EnumSet.noneOf(Guarantee.class);
+
+    void addTested(Set<Guarantee> guarantees) {
+        tested.addAll(guarantees);
+    }
 
     void add(Guarantee guarantee, int process, Evidence evidence) {
         processes.computeIfAbsent(guarantee, g -> new HashSet<>()).add(process);
@@ -28,6 +34,7 @@ final class SessionCounter {
                 processes.computeIfAbsent(guarantee, g -> new HashSet<>()).addAll(ids));
         other.operations.forEach((guarantee, count) -> operations.merge(guarantee, count, Integer::sum));
         other.first.forEach(first::putIfAbsent);
+        tested.addAll(other.tested);
     }
 
     Sessions sessions() {
@@ -37,7 +44,8 @@ final class SessionCounter {
                     guarantee,
                     operations.getOrDefault(guarantee, 0),
                     processes.getOrDefault(guarantee, Set.of()).size(),
-                    first.get(guarantee)));
+                    first.get(guarantee),
+                    tested.contains(guarantee) || first.containsKey(guarantee)));
         }
         return new Sessions(out);
     }
