@@ -64,17 +64,21 @@ final class JepsenNemesis {
 
     static Plan plan(long seed, Duration length) {
         JepsenNemesis nemesis = new JepsenNemesis(seed, length);
-        nemesis.timeline(() -> nemesis.any(PARTITIONS));
-        nemesis.timeline(() -> nemesis.any(List.of("kill ", "pause ")) + nemesis.target());
-        nemesis.timeline(() -> "clock " + nemesis.target() + " " + nemesis.clock());
+        nemesis.timeline(Plan.Start.AT, () -> nemesis.any(PARTITIONS));
+        nemesis.timeline(Plan.Start.AT, () -> nemesis.any(List.of("kill ", "pause ")) + nemesis.target());
+        // A node has one clock, and an injection takes time. So a clock fault counts from the real end of the last one.
+        nemesis.timeline(Plan.Start.THEN, () -> "clock " + nemesis.target() + " " + nemesis.clock());
         return Plan.parse(nemesis.lines);
     }
 
-    private void timeline(Supplier<String> fault) {
+    private void timeline(Plan.Start later, Supplier<String> fault) {
+        long end = 0;
         for (long at = random.nextLong(LONGEST_GAP_MILLIS); at < length; at += random.nextLong(LONGEST_GAP_MILLIS)) {
             long hold = Math.min(1 + random.nextLong(LONGEST_GAP_MILLIS), length - at);
-            lines.add(at + "ms +" + hold + "ms " + fault.get());
+            String start = later == Plan.Start.THEN && end > 0 ? "then " + (at - end) : String.valueOf(at);
+            lines.add(start + "ms +" + hold + "ms " + fault.get());
             at += hold;
+            end = at;
         }
     }
 

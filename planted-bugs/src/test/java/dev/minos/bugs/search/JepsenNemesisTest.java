@@ -3,9 +3,11 @@ package dev.minos.bugs.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -28,5 +30,24 @@ final class JepsenNemesisTest {
                     JepsenNemesis.plan(seed, Duration.ofSeconds(60)).steps().size();
             assertTrue(faults >= 3, "seed " + seed);
         }
+    }
+
+    /** A fault is held from the end of its injection, so one at a fixed time could meet the one before it. */
+    @Test
+    void aClockFaultWaitsUntilTheOneBeforeItHasEnded() {
+        int later = 0;
+        for (long seed = 1; seed <= 200; seed++) {
+            Plan plan = JepsenNemesis.plan(seed, Duration.ofSeconds(60));
+            List<Plan.Step> steps = plan.steps();
+            int[] clocks = IntStream.range(0, steps.size())
+                    .filter(i -> steps.get(i).fault().line().startsWith("clock "))
+                    .toArray();
+            for (int i = 1; i < clocks.length; i++, later++) {
+                assertEquals(Plan.Start.THEN, steps.get(clocks[i]).start(), plan.lines()::toString);
+                assertEquals(clocks[i - 1], clocks[i] - 1, plan.lines()::toString);
+            }
+            assertTrue(plan.length().compareTo(Duration.ofSeconds(60)) <= 0, plan.lines()::toString);
+        }
+        assertTrue(later > 200, "later clock faults: " + later);
     }
 }
