@@ -4,20 +4,17 @@ correct store passed, otherwise 1; 3 if the measurement failed, and 64 for a wro
 
 import argparse
 import functools
-import json
 import os
 import re
 import shutil
-import subprocess
 import sys
-from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import NoReturn
 
 import trials
 from subjects import STORES, Subject, plan
-from trials import GRACE_SECONDS, Record, Stop, Trial
+from trials import GRACE_SECONDS, Query, Record, Stop, Trial
 
 LIMITS = {"BENCHMARK": 180, "NEMESIS": 180, "PLANTED": 300, "BASELINE": 180, "REAL": 300, "ALARMS": 900,
           "SCENARIOS": 600, "CONTROLS": 600}
@@ -37,9 +34,6 @@ WRITTEN_UP = {
     ],
 }
 
-# A query is answered by the Java class TrialQueries.
-Query = Callable[..., Any]
-
 
 @dataclass
 class Attempt:
@@ -51,13 +45,6 @@ class Attempt:
     trial: Trial
     query: Query
 
-    def ask(self, *words: object) -> Any:
-        """The start of a JVM for a query is not charged to the trial."""
-        before = self.trial.seconds()
-        answer = self.query(*words)
-        self.trial.began += self.trial.seconds() - before
-        return answer
-
     def left(self) -> int:
         return max(1, self.limit - int(self.trial.seconds()))
 
@@ -65,7 +52,8 @@ class Attempt:
         return not self.trial.found and self.trial.seconds() < self.limit and not Stop.number
 
     def add(self, run: Path, finding: Record) -> bool:
-        counts = self.subject.explains(run, self.trial.home, lambda: list(self.ask("findings", run)))
+        findings = functools.partial(self.trial.ask, self.query, "findings", run)
+        counts = self.subject.explains(run, self.trial.home, findings)
         if is_written_up(self.subject.name, finding, run):
             finding["published"] = True
         (self.trial.found if counts else self.trial.unrelated).append(finding)
@@ -95,15 +83,12 @@ class Attempt:
             seed += SEED_STEP
 
     def reproduces(self, scenario: Path, key: str) -> bool:
-        directory = self.run(scenario, ["--network=namespace"], GRACE_SECONDS).get("directory")
-        return bool(directory) and any(symptom["key"] == key for symptom in self.ask("shown", directory))
+        directory = self.trial.run(scenario, ["--network=namespace"], GRACE_SECONDS).get("directory")
+        return bool(directory) and any(shown["key"] == key for shown in self.trial.ask(self.query, "shown", directory))
 
     def nemesis(self, seed: int) -> None:
         while self.goes_on():
-            number = self.trial.outcomes.total() + 1
-            file = self.trial.home / f"test-{number}.yaml"
-            file.write_text(self.ask("nemesis", seed, number))
-            self.test(file)
+            self.test(self.trial.next_nemesis_test(self.query, seed))
 
     def written(self, seed: int) -> None:
         """Runs the subject's scenario until the mistake shows, or until the correct store has a verdict."""
@@ -113,16 +98,12 @@ class Attempt:
                 self.test(file, f"--seed={seed + SEED_STEP * number}")
 
     def test(self, scenario: Path, *options: str) -> None:
-        run = self.run(scenario, ["--stop-at-violation", *options], self.left())
+        run = self.trial.run(scenario, ["--stop-at-violation", *options], self.left())
         self.trial.outcomes[run.get("outcome", "")] += 1
         if run.get("outcome") == "violated":
-            symptoms = self.ask("findings", run["directory"])
+            symptoms = self.trial.ask(self.query, "findings", run["directory"])
             description = symptoms[0]["description"] if symptoms else "violation"
             self.add(Path(run["directory"]), {"description": description, "seconds": self.trial.seconds()})
-
-    def run(self, scenario: Path, options: list[str], limit: int) -> Record:
-        runs = self.trial.command(["run", str(scenario), *options], self.trial.home, limit).get("scenarios")
-        return dict(runs[0]) if runs else {}
 
 
 def measure(part: str, subject: Subject, seed: int, options: argparse.Namespace, query: Query) -> Record:
@@ -222,13 +203,7 @@ def parse(words: list[str]) -> argparse.Namespace:
 
 
 def main(java: list[str], options: argparse.Namespace) -> int:
-    @functools.cache  # Each query starts a JVM, and its answer never changes.
-    def query(*words: object) -> Any:
-        command = [*java, "dev.minos.bugs.search.TrialQueries", *map(str, words)]
-        answer = subprocess.run(command, capture_output=True, process_group=0)
-        if answer.returncode:
-            raise OSError(f"The query '{words[0]}' failed: " + answer.stderr.decode().partition("\n")[0])
-        return json.loads(answer.stdout)
+    query = trials.queries(java)
 
     def is_chosen(subject: Subject) -> bool:
         is_named = not options.names or not {subject.name, *subject.tags}.isdisjoint(options.names)

@@ -19,6 +19,8 @@ DATA = ROOT / "evidence" / "data"
 GRACE_SECONDS = 300
 
 Record = dict[str, Any]
+# A query is answered by the Java class TrialQueries.
+Query = Callable[..., Any]
 
 
 class Stop:
@@ -40,6 +42,19 @@ def read(file: Path) -> list[Record]:
 def append(file: Path, record: Record) -> None:
     with file.open("a") as lines:
         print(json.dumps(record), file=lines)
+
+
+def queries(java: list[str]) -> Query:
+    """Takes the command that starts a JVM with the classes of planted-bugs."""
+    @functools.cache  # Each query starts a JVM, and its answer never changes.
+    def query(*words: object) -> Any:
+        command = [*java, "dev.minos.bugs.search.TrialQueries", *map(str, words)]
+        answer = subprocess.run(command, capture_output=True, process_group=0)
+        if answer.returncode:
+            raise OSError(f"The query '{words[0]}' failed: " + answer.stderr.decode().partition("\n")[0])
+        return json.loads(answer.stdout)
+
+    return query
 
 
 def has_verdict(record: Record) -> bool:
@@ -94,6 +109,24 @@ class Trial:
     def seconds(self) -> float:
         return time.monotonic() - self.began
 
+    def ask(self, query: Query, *words: object) -> Any:
+        """The start of a JVM for a query is not charged to the trial."""
+        before = self.seconds()
+        answer = query(*words)
+        self.began += self.seconds() - before
+        return answer
+
+    def run(self, scenario: Path, options: list[str], limit: float) -> Record:
+        """Returns the result of the scenario's run, or an empty one."""
+        runs = self.command(["run", str(scenario), *options], self.home, limit).get("scenarios")
+        return dict(runs[0]) if runs else {}
+
+    def next_nemesis_test(self, query: Query, seed: int) -> Path:
+        number = self.outcomes.total() + 1
+        file = self.home / f"test-{number}.yaml"
+        file.write_text(self.ask(query, "nemesis", seed, number))
+        return file
+
     def command(self, words: list[str], out: Path, limit: float, is_done: Callable[[], bool] = lambda: False) -> Record:
         """Returns the command's JSON document, or an empty one. An interrupted command reports what it has seen."""
         command = [*self.minos, *words, f"--system={self.system}", "--json", f"--out={out}"]
@@ -141,13 +174,13 @@ class Trial:
                 "nodes": len(json.loads((run / "run.json").read_bytes())["nodes"]),
                 "strategy": first_strategy(journal(out, "episode"), entry)}
 
-    def record(self, **identity: object) -> Record:
+    def record(self, checkout: Path = ROOT, **identity: object) -> Record:
         episodes, passed = self.outcomes.total(), self.outcomes["expected"]
         # With a shell, a machine without git records no commit instead of losing the trial.
-        commit = subprocess.run("git describe --always --dirty", shell=True, cwd=ROOT, capture_output=True, text=True)
+        git = subprocess.run("git describe --always --dirty", shell=True, cwd=checkout, capture_output=True, text=True)
         return identity | {
             "seconds": round(self.seconds(), 3), "found": self.found, "unrelated": self.unrelated,
             "episodes": {"all": episodes, "passed": passed, "undecided": episodes - passed - self.outcomes["violated"]},
             "strategies": {name: millis / 1000 for name, millis in self.strategy_millis.most_common()},
             "steps": len(self.steps | self.struck), "struck": len(self.struck), "load": round(os.getloadavg()[0], 1),
-            "minos": commit.stdout.strip(), "exit": self.exit, "directory": str(self.home.relative_to(self.work))}
+            "minos": git.stdout.strip(), "exit": self.exit, "directory": str(self.home.relative_to(self.work))}

@@ -74,7 +74,6 @@ public final class Distribution {
                 "ARCHITECTURE.md",
                 "CONTRIBUTING.md",
                 "evidence/README.md",
-                "track-record/README.md",
                 "planted-bugs/raft/README.md",
                 "planted-bugs/paxos/README.md",
                 "planted-bugs/txn/README.md")) {

@@ -4,19 +4,12 @@ import json
 import math
 import os
 import re
-import subprocess
-import sys
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
+import trials
 from stores import Problem
-
-sys.path.append(str(Path(__file__).resolve().parent.parent / "evidence"))
-import trials  # noqa: E402
-
-# A query is answered by the Java class TrialQueries.
-Query = Callable[..., Any]
+from trials import Query
 
 
 def seconds(time: str) -> int:
@@ -32,41 +25,22 @@ def queries(checkout: Path) -> Query:
     java = Path(os.environ["JAVA_HOME"], "bin", "java") if os.environ.get("JAVA_HOME") else "java"
     classes = ":".join(f"{checkout}/{module}/target/{part}"
                        for module in ("scenarios", "planted-bugs") for part in ("classes", "lib/*"))
-
-    def query(*words: object) -> Any:
-        command = [str(java), "-XX:TieredStopAtLevel=1", "-cp", classes, "dev.minos.bugs.search.TrialQueries"]
-        answer = subprocess.run([*command, *map(str, words)], capture_output=True, text=True, process_group=0)
-        if answer.returncode:
-            raise Problem(f"The query '{words[0]}' failed: " + answer.stderr.partition("\n")[0])
-        return json.loads(answer.stdout)
-
-    return query
+    return trials.queries([str(java), "-XX:TieredStopAtLevel=1", "-cp", classes])
 
 
 def run(trial: trials.Trial, query: Query, seed: int, limit: int, options: list[str],
         is_found: Callable[[list[trials.Record]], bool]) -> None:
     """Starts tests until the bug is found or the time is over. The last one runs to its end, as an episode does."""
-    def ask(*words: object) -> Any:
-        """The start of a JVM for a query is not charged to the trial."""
-        before = trial.seconds()
-        answer = query(*words)
-        trial.began += trial.seconds() - before
-        return answer
-
     findings: list[trials.Record] = []
     while not is_found(findings) and trial.seconds() < limit and not trials.Stop.number:
-        number = trial.outcomes.total() + 1
-        file = trial.home / f"test-{number}.yaml"
-        file.write_text(ask("nemesis", seed, number))
-        command = ["run", str(file), "--stop-at-violation", *options]
-        tests = trial.command(command, trial.home, math.inf).get("scenarios")
-        if not tests:
+        test = trial.run(trial.next_nemesis_test(query, seed), ["--stop-at-violation", *options], math.inf)
+        if not test:
             # Minos refused the test or could not start, and would do so again.
             return
-        trial.outcomes[tests[0]["outcome"]] += 1
-        if tests[0]["outcome"] == "violated":
-            directory = Path(tests[0]["directory"])
-            findings += [_finding(trial, directory, symptom) for symptom in ask("findings", directory)]
+        trial.outcomes[test["outcome"]] += 1
+        if test["outcome"] == "violated":
+            directory = Path(test["directory"])
+            findings += [_finding(trial, directory, symptom) for symptom in trial.ask(query, "findings", directory)]
     # The exit code of the last test says nothing about the earlier ones.
     if findings or trial.outcomes["expected"]:
         trial.exit = 1 if findings else 0

@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parent.parent
+from trials import ROOT
+
 Keys = dict[str, Any]
 
 # One logger for every library, which the system files configure.

@@ -4,7 +4,6 @@
 import argparse
 import os
 import random
-import subprocess
 import sys
 import tempfile
 import time
@@ -12,20 +11,19 @@ from pathlib import Path
 
 import nemesis
 import results
-from stores import ROOT, Problem, Row, Store, install, read_rows
+import trials
+from stores import Problem, Row, Store, install, read_rows
+from trials import ROOT, Record
 
-sys.path.append(str(Path(__file__).resolve().parent.parent / "evidence"))
-import trials  # noqa: E402
 
-
-def search(store: Store, arguments: argparse.Namespace) -> results.Result:
+def search(store: Store, arguments: argparse.Namespace) -> Record:
     directory, environment = install(store, arguments.work)
     out = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=directory))
     print(f"{store.row}, {store.side} ({store.label()}): {out}", flush=True)
     minos = [str(arguments.checkout / "minos")]
     trial = trials.Trial(minos, "system.yaml", arguments.work, out, environment, directory)
 
-    def is_found(findings: list[results.Result]) -> bool:
+    def is_found(findings: list[Record]) -> bool:
         trial.found, trial.unrelated = results.judge(store, findings, arguments.work)
         return bool(trial.found)
 
@@ -45,15 +43,8 @@ def search(store: Store, arguments: argparse.Namespace) -> results.Result:
     if not trial.found and trial.exit not in (0, 1, 2, 3):
         raise Problem(f"Minos ended with exit code {trial.exit}, so nothing is recorded. See {out / 'output'}")
     tags = [results.NEMESIS] if arguments.nemesis else []
-    result = trial.record(part=store.side.upper(), subject=store.row, tags=tags, seed=seed,
-                          limit=results.LIMIT_SECONDS, version=store.label(), options=options)
-    return result | {"minos": commit(arguments.checkout)}
-
-
-def commit(checkout: Path) -> str:
-    # With a shell, a machine without git records no commit instead of losing the trial.
-    git = subprocess.run("git describe --always --dirty", shell=True, cwd=checkout, capture_output=True, text=True)
-    return git.stdout.strip()
+    return trial.record(arguments.checkout, part=store.side.upper(), subject=store.row, tags=tags, seed=seed,
+                        limit=results.LIMIT_SECONDS, version=store.label(), options=options)
 
 
 def parser(names: list[str]) -> argparse.ArgumentParser:

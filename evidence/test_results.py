@@ -1,4 +1,4 @@
-"""Run with: python3 -m unittest discover track-record"""
+"""Run with: python3 -m unittest discover evidence"""
 
 import subprocess
 import tempfile
@@ -6,14 +6,15 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from results import NEMESIS, Result, is_the_bug, judge, judged_again, latest, outcome, table, upgraded
+from results import NEMESIS, is_the_bug, judge, judged_again, latest, outcome, table, upgraded
 from stores import Problem, Row, Store, read_rows
+from trials import Record
 
 ROWS = read_rows()
 ETCD = ROWS["etcd-14370"]
 assert ETCD.control is not None
 CONTROL = ETCD.control
-LOSS: Result = {"key": "lost-writes", "description": "writes are lost", "seconds": 40, "nodes": 1, "logged": False,
+LOSS: Record = {"key": "lost-writes", "description": "writes are lost", "seconds": 40, "nodes": 1, "logged": False,
                 "faults": ["1s +1s unsync-drop all"]}
 CRASH = LOSS | {"key": "exit/2", "description": "a node exits"}
 
@@ -25,7 +26,7 @@ def with_one_set_aside() -> dict[str, Row]:
         return read_rows()
 
 
-def searched(store: Store, *findings: Result, **changes: int) -> Result:
+def searched(store: Store, *findings: Record, **changes: int) -> Record:
     """The result starts in the format of 0.4.0, so every test also covers its conversion."""
     line = {"row": store.row, "side": store.side, "version": store.label(), "exit": 1 if findings else 0,
             "seconds": 600, "episodes": 30, "passed": 25, "findings": list(findings)} | changes
@@ -33,7 +34,7 @@ def searched(store: Store, *findings: Result, **changes: int) -> Result:
 
 
 class ResultsTest(unittest.TestCase):
-    def score(self, *results: Result) -> str:
+    def score(self, *results: Record) -> str:
         return table([ETCD], list(results)).splitlines()[-1].split(" published")[0]
 
     def test_every_control_differs_from_its_subject(self) -> None:
@@ -58,7 +59,7 @@ class ResultsTest(unittest.TestCase):
 
     def test_a_finding_is_the_bug_only_if_every_condition_holds(self) -> None:
         self.assertTrue(is_the_bug(ETCD.subject, LOSS))
-        changes: list[Result] = [CRASH, {"nodes": 3}, {"faults": ["1s +1s pause n1"]}, {"faults": []}]
+        changes: list[Record] = [CRASH, {"nodes": 3}, {"faults": ["1s +1s pause n1"]}, {"faults": []}]
         for change in changes:
             self.assertFalse(is_the_bug(ETCD.subject, LOSS | change), change)
         self.assertFalse(is_the_bug(ROWS["etcd-11888"].subject, CRASH))
@@ -130,7 +131,7 @@ class ResultsTest(unittest.TestCase):
         self.assertLessEqual(names, {row.name for row in ROWS.values() if row.control})
 
     def test_the_nemesis_is_shown_beside_the_search_and_never_counts_for_it(self) -> None:
-        tag: Result = {"tags": [NEMESIS]}
+        tag: Record = {"tags": [NEMESIS]}
         found, missed, control = searched(ETCD.subject, LOSS), searched(ETCD.subject), searched(CONTROL)
         self.assertEqual("0 of 1", self.score(missed, found | tag, control))
         self.assertEqual("0 of 1", self.score(found, control | tag))

@@ -1,17 +1,13 @@
 """Tells a row's bug from other findings, and makes the table."""
 
 import re
-import sys
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
+import pages
+import trials
 from stores import Problem, Row, Store
-
-sys.path.append(str(Path(__file__).resolve().parent.parent / "evidence"))
-import trials  # noqa: E402
-
-Result = dict[str, Any]
+from trials import Record
 
 # A published bug counts only if it is found within this time.
 LIMIT_SECONDS = 600
@@ -19,7 +15,7 @@ LIMIT_SECONDS = 600
 NEMESIS = "nemesis"
 
 
-def upgraded(line: Result) -> Result:
+def upgraded(line: Record) -> Record:
     """Converts a line that release 0.4.0 wrote. Its findings must then be judged again."""
     if "row" not in line:
         return line
@@ -29,12 +25,12 @@ def upgraded(line: Result) -> Result:
             "episodes": {"all": rest.pop("episodes"), "passed": rest.pop("passed")}} | rest
 
 
-def latest(entries: list[Result]) -> list[Result]:
+def latest(entries: list[Record]) -> list[Record]:
     """Returns a journal's last entry for each finding. One episode can have several findings."""
     return list({(entry["run"], entry["key"]): entry for entry in entries}.values())
 
 
-def judge(store: Store, findings: list[Result], work: Path) -> tuple[list[Result], list[Result]]:
+def judge(store: Store, findings: list[Record], work: Path) -> tuple[list[Record], list[Record]]:
     """Returns the findings of the row's bug, and the others. Logs are read only for a new pattern."""
     pattern = store.keys.get("shows", {}).get("log")
     findings = [finding if pattern is None or pattern == finding.get("pattern")
@@ -43,7 +39,7 @@ def judge(store: Store, findings: list[Result], work: Path) -> tuple[list[Result
     return [f for f in findings if is_the_bug(store, f)], [f for f in findings if not is_the_bug(store, f)]
 
 
-def judged_again(store: Store, result: Result, work: Path) -> Result:
+def judged_again(store: Store, result: Record, work: Path) -> Record:
     found, unrelated = judge(store, result["found"] + result["unrelated"], work)
     return result | {"found": found, "unrelated": unrelated}
 
@@ -54,7 +50,7 @@ def _is_logged(pattern: str, run: Path) -> bool:
     return trials.is_logged(pattern, run)
 
 
-def is_the_bug(store: Store, finding: Result) -> bool:
+def is_the_bug(store: Store, finding: Record) -> bool:
     shows = store.keys.get("shows")
     plan = "\n".join(finding["faults"])
     return (shows is not None
@@ -78,7 +74,7 @@ class Outcome:
 NOT_SEARCHED = Outcome("not searched", [], 0)
 
 
-def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozenset()) -> Outcome:
+def outcome(store: Store, results: list[Record], hiding: frozenset[str] = frozenset()) -> Outcome:
     """`hiding` has the keys of the bug in the subject. Another finding with such a key would hide it in a control."""
     own = [r for r in results
            if (r["subject"], r["part"].lower(), r["version"]) == (store.row, store.side, store.label())]
@@ -113,8 +109,8 @@ def outcome(store: Store, results: list[Result], hiding: frozenset[str] = frozen
                    times, max(tested, default=0), keys)
 
 
-def table(rows: list[Row], results: list[Result]) -> str:
-    lines = ["| system | version | bug | time to find | command | result of the control |", "|---" * 6 + "|"]
+def table(rows: list[Row], results: list[Record]) -> str:
+    lines = [["system", "version", "bug", "time to find", "command", "result of the control"]]
     baseline = [result for result in results if NEMESIS in result["tags"]]
     results = [result for result in results if NEMESIS not in result["tags"]]
 
@@ -133,10 +129,9 @@ def table(rows: list[Row], results: list[Result]) -> str:
             score += (row.published and not control.found_after
                       and max(soonest, 1) <= min(LIMIT_SECONDS, control.longest_test_seconds))
         keys = row.subject.keys
-        cells = [keys["system"], row.subject.label(), keys.get("bug", "any"),
-                 subject.text + (" (set aside)" if keys.get("set-aside") else "") + beside(row.subject),
-                 f"`track-record/run.py search {row.name}`", control_text]
-        lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
+        lines.append([keys["system"], row.subject.label(), keys.get("bug", "any"),
+                      subject.text + (" (set aside)" if keys.get("set-aside") else "") + beside(row.subject),
+                      f"`evidence/run.py search {row.name}`", control_text])
     remaining = sum(row.published for row in rows) - searched
-    return ("\n".join(lines) + f"\n\n{score} of {searched} published bugs were found, and not in their controls."
+    return (pages.table(*lines) + f"\n{score} of {searched} published bugs were found, and not in their controls."
             + (f" The search is not measured for {remaining} more." if remaining else ""))
