@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.InvariantCheck;
 import dev.minos.checker.internal.dispatch.KnossosCheck;
@@ -82,8 +83,8 @@ public final class Linearizability {
 
     /**
      * What makes a pass of this history doubtful, for {@link CheckResult#withWarning}: no write has a value, a read of a
-     * set holds an element twice, a process releases another's lock, a fencing token or a version falls, or an update
-     * returned something that a built-in model ignores.
+     * set holds an element twice, a process releases another's lock, a fencing token or a version falls, an update
+     * returned something that a built-in model ignores, or a failed cas does not reach a model of your own.
      *
      * @throws IllegalArgumentException if an operation is malformed for the model
      */
@@ -111,7 +112,7 @@ public final class Linearizability {
         if (!Models.all().contains(model.base())) {
             // Only a custom model knows which of its operations tell anything.
             return operations
-                    .mapToObj(history::operation)
+                    .mapToObj(new ModelInput(model, history)::get)
                     .noneMatch(op -> op.outcome() == Outcome.OK
                             ? !model.ignores(op)
                             : op.outcome() == Outcome.FAIL && model.constrains(op));

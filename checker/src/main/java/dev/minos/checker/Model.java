@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * values with {@code equals} and {@code hashCode}; the methods must be pure and may be called from several threads.
  * For a step with several next states, implement {@link NondeterministicModel}.
  *
+ * <p>A model of your own gets each operation {@linkplain dev.minos.history.History#recorded as it was recorded}. If
+ * {@link #step} refuses a name such as {@code get} or {@code Put}, it gets the standard one that the history has for it.
+ *
  * @param <S> the state of one key
  */
 public interface Model<S> {
@@ -51,7 +54,7 @@ public interface Model<S> {
     }
 
     /**
-     * True if {@link #step} depends only on an operation's function, arguments, outcome and result, and not on its
+     * True if {@link #step} depends only on an operation's function, key, arguments, outcome and result, and not on its
      * process, node or time. Equal operations are then interchangeable, which speeds up the search when many are
      * indeterminate. Must be false for a model that tracks, for instance, which process holds a lock.
      */
@@ -61,13 +64,17 @@ public interface Model<S> {
 
     /**
      * True if an operation that failed still constrains the state, as a compare-and-set mismatch does; it is then given
-     * to {@link #step} like one that succeeded. Other failed operations constrain nothing.
+     * to {@link #step} like one that succeeded. Other failed operations constrain nothing. If it is true for a mismatch, a
+     * cas that returned false arrives as one.
      */
     default boolean constrains(Operation failed) {
         return false;
     }
 
-    /** True if keys are independent objects; else the whole history is one object. */
+    /**
+     * True if keys are independent objects; then either every operation has a key, or none. Otherwise the whole history is
+     * one object, whose state holds all keys.
+     */
     default boolean perKey() {
         return true;
     }

@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.guess.GuessingReader;
 import com.fasterxml.jackson.core.json.PackageVersion;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
@@ -46,7 +47,7 @@ public final class Histories {
 
     /**
      * The same for the built-in models: functions are in lower case, and {@code get}, {@code put}, {@code set} and {@code del}
-     * become {@code read}, {@code write} and {@code delete}. {@link #read} keeps the names of events for a model of your own.
+     * become {@code read}, {@code write} and {@code delete}. A model of your own gets the names as they are written.
      */
     public static History readStandardized(Path file, ReadOptions options, LongConsumer bytesRead) throws IOException {
         return readStandardized(file, options, List.of(), bytesRead);
@@ -63,9 +64,19 @@ public final class Histories {
         return readFrom(source, Naming.STANDARD, bytesRead);
     }
 
+    /**
+     * Reads a history for a model of your own. Unlike {@link #read}, it accepts what the built-in models cannot use, such as
+     * a read without a key among operations with keys, or a cas whose argument is no pair.
+     *
+     * @param fields as for {@link #readStandardized(Path, ReadOptions, List, LongConsumer)}; may be empty
+     */
+    public static History readForOwnModel(Path file, ReadOptions options, List<String> fields) throws IOException {
+        return readFrom(new HistoryFile(file, options, fields), Naming.FOR_OWN_MODEL, bytes -> {});
+    }
+
     private static History readFrom(HistoryFile source, Naming naming, LongConsumer bytesRead) throws IOException {
         try {
-            return source.read(naming, bytesRead).history();
+            return new GuessingReader(source).read(naming, bytesRead).history();
         } catch (LinkageError e) {
             // A user's project may choose the version. Only JSON needs this one, so it is not checked in advance.
             if (PackageVersion.VERSION.getMinorVersion() >= 16) {

@@ -1,5 +1,7 @@
 package dev.minos.history;
 
+import java.util.Collections;
+import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
 import java.util.Arrays;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * {@code history.argument(i)} is a number that {@link #values()} turns into a value on demand. {@link #operation} gives
  * an operation as one record. Real time is the order of the events: operation {@code a} came before {@code b} exactly
  * when {@code completed(a) < invoked(b)}.
+ *
+ * <p>The accessors show an operation as the built-in models understand it: a cas that returned false, for example, is a
+ * mismatch. {@link #recorded} gives it as it was written.
  */
 public final class History {
     /** The completion of an operation whose outcome is unknown: it may take effect at any later time. */
@@ -172,7 +177,7 @@ public final class History {
      * repeats its argument, as in Jepsen's, writes return nothing.
      */
     public int result(int i) {
-        return columns.result.get(i);
+        return columns.resultOf(i);
     }
 
     /** Number of the value that a cas mismatch reported; {@link #NONE} when it reported none. */
@@ -278,6 +283,41 @@ public final class History {
                 completedNanos(i));
     }
 
+    /**
+     * Operation {@code i} with the function, key, argument, result and outcome that were recorded, free of the conventions
+     * of the built-in models. A model of your own gets this.
+     */
+    public Operation recorded(int i) {
+        Objects.checkIndex(i, size());
+        int key = columns.originals.of(Part.KEY, i, key(i));
+        int expectedId = columns.originals.of(Part.EXPECTED, i, expected(i));
+        Object expected = expectedId == NONE ? null : values.get(expectedId);
+        Object argument = values.get(columns.originals.of(Part.ARGUMENT, i, argument(i)));
+        Outcome outcome = OUTCOMES[columns.originals.of(Part.OUTCOME, i, columns.outcome.get(i))];
+        int result = outcome == Outcome.OK ? columns.originals.of(Part.RESULT, i, columns.result.get(i)) : Values.NULL;
+        Object echo = expectedId == NONE ? argument : Collections.unmodifiableList(Arrays.asList(expected, argument));
+        return new Operation(
+                index(i),
+                process(i),
+                functionNames.get(columns.originals.of(Part.F, i, function(i))),
+                key == NONE ? null : keys.get(key),
+                argument,
+                expected,
+                result == Columns.ECHO ? echo : values.get(result),
+                outcome,
+                mode(i),
+                node(i),
+                version(i),
+                outcome == Outcome.OK ? null : error(i),
+                outcome == Outcome.FAIL && refused(i),
+                actual(i) != NONE,
+                actual(i) == NONE ? null : values.get(actual(i)),
+                invoked(i),
+                outcome == Outcome.INFO ? NEVER : ended(i),
+                invokedNanos(i),
+                completedNanos(i));
+    }
+
     /** The modes that reads name, in alphabetical order; empty when no read names one. */
     public List<String> modes() {
         if (modeNames.isEmpty()) {
@@ -351,7 +391,12 @@ public final class History {
 
     /** The operations by key, in the order in which the keys appear first. */
     public Partition byKey() {
-        return new Partition(this);
+        return new Partition(this, this::key);
+    }
+
+    /** All operations as one part, which has no key. */
+    public Partition asOneObject() {
+        return new Partition(this, i -> NONE);
     }
 
     private static final Outcome[] OUTCOMES = Outcome.values();

@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.convention.Conventions;
 import dev.minos.history.internal.column.HistoryDraft;
 import org.jspecify.annotations.Nullable;
 
@@ -82,11 +83,13 @@ public final class HistoryBuilder {
 
     /**
      * The process's operation succeeded and returned {@code result}: for a read the value, null for an absent key. A
-     * cas that returned false is a mismatch. If a write, delete or cas returns an object that a history cannot hold, the
+     * cas that returned false is a mismatch to the built-in models. If a write, delete or cas returns an object that a history cannot hold, the
      * name of its class is kept.
      */
     public HistoryBuilder ok(int process, @Nullable Object result) {
+        int row = draft.openRow(process);
         draft.ok(process, result);
+        Conventions.answerCas(draft, row);
         return this;
     }
 

@@ -1,24 +1,25 @@
 package dev.minos.history;
 
+import java.util.function.IntUnaryOperator;
 import java.util.Arrays;
 
 /** The operations of a history by key; operations without a key are a part of their own. Immutable. */
 public final class Partition {
-    private final History history;
+    private final IntUnaryOperator keyOf;
     /** Numbers of the operations, part after part, each in the order of invocation. */
     private final int[] operations;
     /** Part {@code p} is {@code operations[starts[p], starts[p+1])}. */
     private final int[] starts;
 
-    Partition(History history) {
-        this.history = history;
+    Partition(History history, IntUnaryOperator keyOf) {
+        this.keyOf = keyOf;
         int n = history.size();
         int[] partOfKey = new int[history.keys().size() + 1];
         Arrays.fill(partOfKey, -1);
         int[] counts = new int[partOfKey.length];
         int parts = 0;
         for (int i = 0; i < n; i++) {
-            int slot = history.key(i) + 1;
+            int slot = keyOf.applyAsInt(i) + 1;
             if (partOfKey[slot] < 0) {
                 partOfKey[slot] = parts++;
             }
@@ -31,7 +32,7 @@ public final class Partition {
         int[] next = Arrays.copyOf(starts, parts);
         operations = new int[n];
         for (int i = 0; i < n; i++) {
-            operations[next[partOfKey[history.key(i) + 1]]++] = i;
+            operations[next[partOfKey[keyOf.applyAsInt(i) + 1]]++] = i;
         }
     }
 
@@ -42,7 +43,7 @@ public final class Partition {
 
     /** Number of the part's key, {@link History#NONE} for operations without one. */
     public int key(int part) {
-        return history.key(operation(part, 0));
+        return keyOf.applyAsInt(operation(part, 0));
     }
 
     /** How many operations the part has; at least one. */

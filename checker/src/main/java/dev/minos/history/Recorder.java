@@ -1,6 +1,6 @@
 package dev.minos.history;
 
-import dev.minos.history.internal.format.Functions;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.Json;
 import dev.minos.history.internal.write.JsonlEncoder;
 import java.io.ByteArrayOutputStream;
@@ -152,26 +152,23 @@ public final class Recorder implements AutoCloseable {
      * The operation succeeded.
      *
      * @param result what was returned; a read of an absent key returned null, and a cas that returned false is a
-     *     mismatch. Any other result of a write or cas is not recorded, because their completions repeat the argument;
-     *     give a write that returns the previous value another name
+     *     mismatch to the built-in models. Any other result of a write or cas is not recorded, because their completions
+     *     repeat the argument; give a write that returns the previous value another name
      * @param version the version the server returned, -1 without one
      * @param node the node that responded; null for the one that the request was sent to
      */
     public void ok(int handle, @Nullable Object result, long version, @Nullable String node) {
-        if (Boolean.FALSE.equals(result) && isCas(handle)) {
-            fail(handle, Operation.MISMATCH, node);
-            return;
-        }
+        boolean differed = Boolean.FALSE.equals(result) && isCas(handle);
         complete(
                 handle,
                 "ok",
                 version,
                 node,
                 (to, operation) -> to.version(version)
-                        .ok(operation.process, Functions.repeatsArgument(operation.f) ? null : result),
+                        .ok(operation.process, Functions.repeatsArgument(operation.f) && !differed ? null : result),
                 operation -> {
-                    tell(RecordedEvent.Type.OK, operation, result);
-                    Object value = Functions.repeatsArgument(operation.f) ? operation.argument : result;
+                    tell(differed ? RecordedEvent.Type.DIFFERED : RecordedEvent.Type.OK, operation, differed ? null : result);
+ Object value = Functions.repeatsArgument(operation.f) && !differed ? operation.argument : result;
                     if (value != null || operation.f.equals(Operation.READ)) {
                         encoder.field("value", value);
                     }

@@ -1,5 +1,7 @@
 package dev.minos.checker.internal.dispatch;
 
+import dev.minos.history.Outcome;
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.AppendModel;
@@ -16,7 +18,7 @@ import java.util.Collection;
 final class Admission {
     private Admission() {}
 
-    static <S> void refuseUnknown(Model<S> model, History history, Partition partition, long deadlineNanos) {
+    static <S> void refuseUnknown(Model<S> model, History history, ModelInput input, Partition partition, long deadlineNanos) {
         boolean appends = ConfiguredModel.of(model).base() instanceof AppendModel;
         boolean isSet = ConfiguredModel.of(model).base() instanceof SetModel;
         for (int part = 0; appends && part < partition.size(); part++) {
@@ -27,7 +29,7 @@ final class Admission {
             if ((appends || isSet) && tried[history.function(op)] && !isAppendWithResult(history, op)) {
                 continue; // These models take any value, as a text or an element.
             }
-            Operation operation = history.operation(op);
+            Operation operation = input.get(op);
             if (tried[history.function(op)] && !ModelHistory.tells(model, operation)) {
                 continue;
             }
@@ -39,6 +41,25 @@ final class Admission {
             } catch (RuntimeException | Error bug) {
                 return; // It will be told of with the key in which it happens.
             }
+        }
+    }
+
+    /** An operation without a key, such as a clear, may concern every key, so it is no object of its own. */
+    static void refuseKeyless(Model<?> model, History history) {
+        boolean hasKeys = false;
+        Operation keyless = null;
+        for (int op = 0; op < history.size(); op++) {
+            Operation operation = history.key(op) == History.NONE ? history.recorded(op) : null;
+            if (operation == null || operation.key() != null) {
+                hasKeys = true;
+            } else if (keyless == null && operation.outcome() != Outcome.FAIL) {
+                keyless = operation;
+            }
+        }
+        if (hasKeys && keyless != null) {
+            throw new IllegalArgumentException("the model " + model.name() + " checks each key by itself, but "
+                    + Phrases.operation(keyless) + " (index " + keyless.index() + ") has no key; return false from"
+                    + " perKey() and keep all keys in the state, or ignore the keys with --single-key");
         }
     }
 

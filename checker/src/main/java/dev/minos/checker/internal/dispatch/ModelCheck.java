@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.dispatch;
 
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Finding;
@@ -37,8 +38,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a model given by steps. One thread. */
-public record ModelCheck<S>(History history, Partition partition, Model<S> model, Engine engine)
-        implements PartCheck.Decider {
+public record ModelCheck<S>(History history, Partition partition, Model<S> model, ModelInput input, Engine engine) implements PartCheck.Decider {
     private static final String ENGINE = "search";
     private static final String MONITOR = "monitor";
     private static final long STEPS = 200_000;
@@ -51,8 +51,13 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
 
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
-        Partition partition = history.byKey();
-        Admission.refuseUnknown(model, history, partition, run.deadlineNanos());
+        boolean isOwn = !ConfiguredModel.of(model).isBuiltIn();
+        Partition partition = isOwn && !model.perKey() ? history.asOneObject() : history.byKey();
+        ModelInput input = new ModelInput(model, history);
+        Admission.refuseUnknown(model, history, input, partition, run.deadlineNanos());
+        if (isOwn && model.perKey()) {
+            Admission.refuseKeyless(model, history);
+        }
         if (!model.perKey() && partition.size() > 1) {
             throw new IllegalArgumentException(
                     "the model " + model.name() + " is one object, but the operations of this history have "
@@ -62,7 +67,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                 history,
                 partition,
                 run,
-                () -> new ModelCheck<>(history, partition, model, run.options().engine()));
+                () -> new ModelCheck<>(history, partition, model, input, run.options().engine()));
     }
 
     static void refuseUnnumberedClients(History history) {
@@ -106,7 +111,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         for (int j = 0; j < partition.operations(part); j++) {
             int op = partition.operation(part, j);
             budget.step();
-            operations.add(compact ? StoredText.compact(history, op, key) : history.operation(op));
+            operations.add(compact ? StoredText.compact(history, op, key) : input.get(op));
         }
         return operations;
     }

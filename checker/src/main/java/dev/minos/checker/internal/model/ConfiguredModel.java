@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.model;
 
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.checker.Model;
 import dev.minos.checker.NilRead;
 import dev.minos.history.Operation;
@@ -48,7 +49,7 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
         return nilRead == NilRead.ANY
                 && operation.outcome() == Outcome.OK
                 && operation.result() == null
-                && operation.f().equals(Operation.READ);
+                && Functions.standard(operation.f()).equals(Operation.READ);
     }
 
     @Override

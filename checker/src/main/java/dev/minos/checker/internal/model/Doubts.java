@@ -33,7 +33,10 @@ public final class Doubts {
     public static List<String> of(History history, Model<?> model) {
         Model<?> base = ConfiguredModel.of(model).base();
         Model<?> object = base instanceof InvariantModel<?> invariant ? invariant.object() : base;
-        List<String> warnings = new ArrayList<>(IgnoredResults.warnings(history, model));
+        List<String> warnings = new ArrayList<>(IgnoredResults.ofPass(history, model));
+        if (!ConfiguredModel.of(model).isBuiltIn()) {
+            unseenFailure(history, model, warnings);
+        }
         if (writesNoValue(history, object)) {
             warnings.add("no write has a value, so the reads cannot tell the writes apart; check the value field");
         }
@@ -48,6 +51,22 @@ public final class Doubts {
             falling(history, "version", history::version, warnings);
         }
         return warnings;
+    }
+
+    /** A cas that fails with a mismatch, or for no stated reason, has usually seen the state. */
+    private static void unseenFailure(History history, Model<?> model, List<String> warnings) {
+        ModelInput input = new ModelInput(model, history);
+        for (int op = 0; op < history.size(); op++) {
+            if (history.outcome(op) == Outcome.FAIL
+                    && history.f(op).equals(Operation.CAS)
+                    && (history.refused(op) || history.error(op) == null)
+                    && input.get(op).outcome() == Outcome.FAIL
+                    && !model.constrains(input.get(op))) {
+                warnings.add("the model " + model.name() + " does not get failed operations, such as " + name(history, op)
+                        + "; override constrains to check what they saw");
+                return;
+            }
+        }
     }
 
     private static void foreignRelease(History history, List<String> warnings) {

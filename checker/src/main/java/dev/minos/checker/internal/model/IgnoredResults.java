@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.model;
 
+import java.util.HashSet;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
@@ -37,8 +38,38 @@ public final class IgnoredResults {
 
     private IgnoredResults() {}
 
-    /** One warning for each function that has such a result. */
+    /** For a history that is violated: one warning for each function that has such a result. */
     public static List<String> warnings(History history, Model<?> model) {
+        boolean isMutex = ConfiguredModel.of(model).base() instanceof MutexModel;
+        List<String> warnings = ofPass(history, model);
+        int code = isMutex && warnings.isEmpty() ? firstCode(history) : -1;
+        return code < 0 ? warnings : List.of(warning(history.operation(code), model));
+    }
+
+    /** The first operation on a lock with a number or a map that is no fencing token, as 0 or a repeated one; -1 if none. */
+    private static int firstCode(History history) {
+        Set<List<Integer>> tokens = new HashSet<>();
+        int repeated = -1;
+        for (int op = 0; op < history.size(); op++) {
+            Object result = history.values().get(history.result(op));
+            if (isEcho(history, op) || !isToken(result)) {
+                continue;
+            }
+            if (result instanceof Long number && number <= 0) {
+                return op;
+            }
+            boolean isNew = tokens.add(List.of(history.key(op), history.function(op), history.result(op)));
+            repeated = repeated < 0 && !isNew ? op : repeated;
+        }
+        return repeated;
+    }
+
+    private static boolean isToken(@Nullable Object result) {
+        return result instanceof Long || result instanceof Map;
+    }
+
+    /** The same for a history that passes, where {@link Doubts} examines the fencing tokens. */
+    static List<String> ofPass(History history, Model<?> model) {
         ConfiguredModel<?> configured = ConfiguredModel.of(model);
         boolean[] sought = new boolean[history.functions().size()];
         for (int f = 0; f < sought.length; f++) {
@@ -89,8 +120,7 @@ public final class IgnoredResults {
                 default -> !done && !(model instanceof SetModel);
             };
         }
-        // Doubts examines fencing tokens.
-        boolean isToken = model instanceof MutexModel && (result instanceof Long || result instanceof Map);
+        boolean isToken = model instanceof MutexModel && isToken(result);
         return !isToken && !CounterModel.namesRequest(update) && !isAcknowledgement(result);
     }
 
@@ -110,6 +140,6 @@ public final class IgnoredResults {
                         : ", which differs from the value of its invocation; ")
                 + (update.f().equals(Operation.CAS)
                         ? "record a cas that changed nothing with the result false"
-                        : "to check such results, use --model CLASS (docs/guides/write-a-model.md)");
+                        : update.f().equals("acquire") ? "record an attempt that did not get the lock with the result false" : "to check such results, use --model CLASS (docs/guides/write-a-model.md)");
     }
 }

@@ -6,6 +6,9 @@ import dev.minos.history.Values;
 
 /** The columns of a history, one row an operation in the order of invocation. Written by one builder. */
 public final class Columns {
+    /** In {@link #result}: the completion repeats its invocation, which the built-in models take as no result. */
+    public static final int ECHO = -2;
+
     public int size;
     /** One past the position of the last event. */
     public int events;
@@ -32,6 +35,8 @@ public final class Columns {
 
     /** What caused further sends, in the table of errors. */
     public final IntColumn resent;
+
+    public final Originals originals = new Originals();
 
     public final LongColumn invokedNanos;
     public final LongColumn completedNanos;
@@ -95,6 +100,7 @@ public final class Columns {
         version = from.version.copy(n);
         error = from.error.copy(n);
         resent = from.resent.copy(n);
+        originals.copyAll(from.originals, n);
         invokedNanos = from.invokedNanos.copy(n);
         completedNanos = from.completedNanos.copy(n);
         invokedIndexShift = from.invokedIndexShift.copy(n);
@@ -102,6 +108,35 @@ public final class Columns {
         endedLineShift = from.endedLineShift.copy(n);
         hasLines = from.hasLines;
         hasRealTime = from.hasRealTime;
+    }
+
+    /** The number of the result for the built-in models. */
+    public int resultOf(int row) {
+        return Math.max(Values.NULL, result.get(row));
+    }
+
+    /** Gives the built-in models another content than the recorded one, which stays in {@link #originals}. */
+    public void reinterpret(Originals.Part part, int row, int content) {
+        switch (part) {
+            case F -> replace(part, f, row, content);
+            case KEY -> replace(part, key, row, content);
+            case ARGUMENT -> replace(part, argument, row, content);
+            case EXPECTED -> replace(part, expected, row, content);
+            case RESULT -> replace(part, result, row, content);
+            case OUTCOME -> replace(part, outcome, row, content);
+        }
+    }
+
+    private void replace(Originals.Part part, IntColumn column, int row, int content) {
+        if (column.get(row) != content) {
+            originals.keep(part, row, column.get(row));
+            column.set(row, content);
+        }
+    }
+
+    private void replace(Originals.Part part, ShortColumn column, int row, int content) {
+        originals.keep(part, row, column.get(row));
+        column.set(row, (short) content);
     }
 
     public Columns copy() {
@@ -133,6 +168,7 @@ public final class Columns {
             c.version.set(i, from.version.get(row));
             c.error.set(i, from.error.get(row));
             c.resent.set(i, from.resent.get(row));
+            c.originals.copyRow(from.originals, row, i);
             c.invokedNanos.set(i, from.invokedNanos.get(row));
             c.completedNanos.set(i, from.completedNanos.get(row));
             c.invokedIndexShift.set(i, from.invokedIndexShift.get(row));

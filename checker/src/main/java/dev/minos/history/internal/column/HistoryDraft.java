@@ -1,5 +1,8 @@
 package dev.minos.history.internal.column;
 
+import java.util.Set;
+import java.util.EnumSet;
+import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -19,6 +22,22 @@ public final class HistoryDraft {
 
     private static final int RETIRED = -2;
 
+    /** What a reader saw of a file's layout, as far as the conventions of the built-in models depend on it. */
+    public enum Trait {
+        /** Whole operations, not events. */
+        ROWS,
+        /** A layout in which {@code get} has always meant {@code read}. */
+        ANY_SPELLING,
+        /** A column of outputs, beside that of values. */
+        OUTPUTS,
+        /** The outputs are in a column "result", which may as well say whether an operation succeeded. */
+        RESULT_COLUMN,
+        /** {@code --field} says that a read with a null output found nothing. */
+        EMPTY_READS
+    }
+
+    public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+
     public final Columns columns = new Columns();
     public final ValueTable values = new ValueTable();
     public final ValueTable keys = new ValueTable();
@@ -35,6 +54,7 @@ public final class HistoryDraft {
     /** Per process the row of its open operation, {@link Processes#IDLE} or {@link #RETIRED}. */
     private final Processes processes = new Processes();
 
+    private @Nullable BadInput misfit;
     private long line;
     private final double[] latestTimes = new double[2];
     private long nextNanos = -1;
@@ -87,8 +107,13 @@ public final class HistoryDraft {
             if (!(argument instanceof List<?> pair) || pair.size() != 2) {
                 throw new IllegalArgumentException("a cas needs the list of the expected and the new value");
             }
-            return invokeCas(process, key, pair.get(0), pair.get(1));
+            return invokePair(process, f, key, pair.get(0), pair.get(1));
         }
+        return invokeWhole(process, f, key, argument);
+    }
+
+    /** An invocation with any argument, whatever its function. */
+    public HistoryDraft invokeWhole(int process, String f, @Nullable Object key, @Nullable Object argument) {
         int row =
                 open(process, functions.id(f), key == null ? History.NONE : keys.intern(key), values.intern(argument));
         details(row, columns.invokedNanos);
@@ -97,18 +122,20 @@ public final class HistoryDraft {
 
     public HistoryDraft invokeCas(
             int process, @Nullable Object key, @Nullable Object expected, @Nullable Object replacement) {
-        int row = open(process, cas, key == null ? History.NONE : keys.intern(key), values.intern(replacement));
-        columns.expected.set(row, values.intern(expected));
-        details(row, columns.invokedNanos);
+        return invokePair(process, Operation.CAS, key, expected, replacement);
+    }
+
+    /** A cas in any spelling. */
+    public HistoryDraft invokePair(
+            int process, String f, @Nullable Object key, @Nullable Object expected, @Nullable Object replacement) {
+        invokeWhole(process, f, key, replacement);
+        columns.expected.set(size() - 1, values.intern(expected));
         return this;
     }
 
     public HistoryDraft ok(int process, @Nullable Object result) {
         // A result that a history cannot hold is refused while the operation is still open.
         int open = openRow(process);
-        if (open >= 0 && columns.f.get(open) == cas && Boolean.FALSE.equals(result)) {
-            return refuse(process);
-        }
         int value = open >= 0 ? result(open, result) : Values.NULL;
         int row = close(process, Outcome.OK);
         columns.result.set(row, value);
@@ -116,11 +143,12 @@ public final class HistoryDraft {
         return this;
     }
 
-    /** The number of an operation's result. A cas that repeats its pair of values has none. */
-    public int result(int row, @Nullable Object result) {
+    /** The number of an operation's result, or {@link Columns#ECHO} for a cas that repeats its pair of values. */
+    private int result(int row, @Nullable Object result) {
         try {
-            if (result != null && storesArgument(row) && repeats(row, result)) {
-                return columns.f.get(row) == cas ? Values.NULL : columns.argument.get(row);
+            boolean isPair = columns.expected.get(row) != History.NONE;
+            if (result != null && (isPair || storesArgument(row)) && repeats(row, result)) {
+                return isPair ? Columns.ECHO : columns.argument.get(row);
             }
             return values.intern(result);
         } catch (IllegalArgumentException noValue) {
@@ -136,8 +164,7 @@ public final class HistoryDraft {
 
     /** Whether the value is that of the operation's invocation. */
     public boolean repeats(int row, Object value) {
-        return columns.f.get(row) != cas
-                ? values.holds(columns.argument.get(row), value)
+        return columns.expected.get(row) == History.NONE ? values.holds(columns.argument.get(row), value)
                 : value instanceof List<?> pair
                         && pair.size() == 2
                         && values.holds(columns.expected.get(row), pair.get(0))
@@ -215,6 +242,22 @@ public final class HistoryDraft {
     /** Adds a sentence on how the history was read. */
     public void note(String sentence) {
         notes.add(sentence);
+    }
+
+    /** Notes a reason to refuse the file that does not hold for a model of the user's own. The first one counts. */
+    public void misfit(BadInput reason) {
+        misfit = misfit == null ? reason : misfit;
+    }
+
+    public boolean hasMisfit() {
+        return misfit != null;
+    }
+
+    /** Throws the first {@link #misfit}, if there is one. */
+    public void refuseMisfit() {
+        if (misfit != null) {
+            throw misfit;
+        }
     }
 
     /** Adds an invocation; what else is known of it goes straight into the row's columns. */

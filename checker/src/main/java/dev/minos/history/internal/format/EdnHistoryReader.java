@@ -61,7 +61,7 @@ public final class EdnHistoryReader {
                     text.startRecord(line);
                     edn.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
                     scanned.raw().line = line;
-                    add(scanned.raw());
+                    events.add(scanned.raw());
                     continue;
                 }
                 int c = edn.skipToForm();
@@ -85,7 +85,11 @@ public final class EdnHistoryReader {
                     edn.line(),
                     edn.line() == line ? problem : problem + " (in the event that starts on line " + line + ")");
         }
-        return events.build();
+        HistoryDraft draft = events.build();
+        if (dialect == Dialect.PORCUPINE) {
+            draft.traits.add(HistoryDraft.Trait.ANY_SPELLING);
+        }
+        return draft;
     }
 
     /** Enters the outer vector or list, if there is one, and gives the bracket that ends it. */
@@ -119,15 +123,8 @@ public final class EdnHistoryReader {
         if (mapped != null) {
             JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
             mapped.forEach(raw::put);
-            add(raw);
+            events.add(raw);
         }
     }
 
-    private void add(JepsenEvents.Raw raw) {
-        String f = JepsenEvents.name(raw.f);
-        if (dialect == Dialect.PORCUPINE && (f.equals("get") || f.equals("put"))) {
-            raw.f = Functions.standard(f);
-        }
-        events.add(raw);
     }
-}

@@ -1,5 +1,8 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.EdnText;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions.Keys;
@@ -42,6 +45,8 @@ public final class FieldMapping implements CsvTable.Mapping {
     private @Nullable ObjLongConsumer<Map<String, @Nullable Object>> observer;
     private @Nullable Boolean ofRows;
     private boolean hasInvocations;
+    private boolean hasEmptyReads;
+    private boolean isSampling;
     private long linesBefore;
 
     public FieldMapping(List<String> rules, Keys keys) {
@@ -60,6 +65,12 @@ public final class FieldMapping implements CsvTable.Mapping {
     /** The observer receives the records and their lines in place of the reader. */
     void divert(ObjLongConsumer<Map<String, @Nullable Object>> to) {
         observer = to;
+    }
+
+    /** The same for a sample of the file, in which unknown outcomes stay as they are. */
+    void sample(ObjLongConsumer<Map<String, @Nullable Object>> to) {
+        observer = to;
+        isSampling = true;
     }
 
     /** The records that follow are of a joined file, whose lines are counted on from this one. */
@@ -100,7 +111,7 @@ public final class FieldMapping implements CsvTable.Mapping {
     }
 
     /** Adds the entries of a map or list to {@code to}; those that {@code opens} accepts get paths such as {@code in.key}. */
-    static void flatten(
+    public static void flatten(
             String path,
             @Nullable Object content,
             BiPredicate<String, Object> opens,
@@ -194,23 +205,17 @@ public final class FieldMapping implements CsvTable.Mapping {
     }
 
     private boolean readsNil(Map<String, @Nullable Object> record, String f) {
-        return record.getOrDefault("output", "") == null && has("output") && RowHistory.QUERIES.contains(f);
+        return record.getOrDefault("output", "") == null && has("output") && Functions.QUERIES.contains(f);
     }
 
     private static boolean hasNullParent(Map<String, @Nullable Object> record, String path) {
         return record.keySet().stream().anyMatch(name -> record.get(name) == null && path.startsWith(name + "."));
     }
 
-    /** Returns the erased value. The key of an independent {@code [key value]} stays. */
-    private @Nullable Object eraseValue(Map<String, @Nullable Object> row, Header header) {
-        Object value = row.replace(header.name(Column.VALUE), null);
-        if (keys == Keys.INDEPENDENT && !header.has(Column.KEY)) {
-            Object typed = value instanceof String text ? CsvCells.value(text.strip()) : value;
-            IndependentValue pair = IndependentValue.of(Operation.READ, typed);
-            row.replace(header.name(Column.VALUE), pair == null ? value : Arrays.asList(pair.key(), null));
-            return pair == null ? null : pair.value();
-        }
-        return value;
+    /** Null if the value of the row is no independent {@code [key value]}. */
+    private @Nullable IndependentValue pair(Map<String, @Nullable Object> row, Header header) {
+        Object value = keys == Keys.INDEPENDENT && !header.has(Column.KEY) ? row.get(header.name(Column.VALUE)) : null;
+        return IndependentValue.of(Operation.READ, value instanceof String text ? CsvCells.value(text.strip()) : value);
     }
 
     private void noteErased(String name, @Nullable Object content) {
@@ -247,13 +252,16 @@ public final class FieldMapping implements CsvTable.Mapping {
             return outcome;
         }
         boolean mayBeInvocation = Boolean.FALSE.equals(ofRows) && !hasInvocations;
-        return observer instanceof FieldSample || mayBeInvocation ? completion.stated() : "info";
+        return isSampling || mayBeInvocation ? completion.stated() : "info";
     }
 
     private void markRow(long line, Map<String, @Nullable Object> row, Header header, List<RuleMatcher> matched) {
         String f = Functions.standard(FieldRule.text(row.get(header.name(Column.F))));
+        String value = header.name(Column.VALUE);
         if (readsNil(row, f)) {
-            noteErased(header.name(Column.VALUE), eraseValue(row, header));
+            IndependentValue pair = pair(row, header);
+            noteErased(value, pair == null ? row.get(value) : pair.value());
+            hasEmptyReads = true;
         }
         Completion completion = completion(line, f, row, header.name(Column.OUTCOME), matched);
         String outcome = outcome(completion);
@@ -261,7 +269,12 @@ public final class FieldMapping implements CsvTable.Mapping {
             row.put(completion.statedField(), outcome.equals("absent") ? "ok" : outcome);
         }
         if (outcome.equals("absent")) {
-            eraseValue(row, header);
+            if (has("output") && header.has(Column.RESULT)) {
+                hasEmptyReads = true;
+            } else {
+                IndependentValue pair = pair(row, header);
+                row.replace(value, pair == null ? null : Arrays.asList(pair.key(), null));
+            }
             row.replace(header.has(Column.RESULT) ? header.name(Column.RESULT) : "output", null);
         } else if (says(matched, "info")) {
             row.replace(header.name(Column.END), null);
@@ -278,24 +291,33 @@ public final class FieldMapping implements CsvTable.Mapping {
             processes.putIfAbsent(process, (long) FIRST_NAMED_PROCESS + processes.size());
             event.put("process", processes.get(process));
         }
-        String f = event.get("f") == null
-                ? openFunctions.get(process)
-                : Functions.standard(FieldRule.text(event.get("f")));
-        if (f == null) {
+        String open = openFunctions.get(process);
+        String name = event.get("f") == null ? open : FieldRule.text(event.get("f"));
+        if (name == null) {
             return;
         }
-        openFunctions.put(process, f);
-        event.put("f", f);
+        String f = Functions.standard(name);
+        boolean invokes =
+                says(matched, "invoke") || FieldRule.text(event.get("type")).equalsIgnoreCase("invoke");
+        // A completion may spell the function in another way.
+        name = !invokes && open != null && Functions.standard(open).equals(f) ? open : name;
+        openFunctions.put(process, name);
+        event.put("f", name.startsWith(":") ? name.substring(1) : name);
         boolean readsNil = readsNil(event, f);
         boolean hasOutput = has("output") && event.containsKey("output");
         Object output = has("output") ? event.remove("output") : null;
         Object stated = has("outcome") ? event.remove("outcome") : null;
         Object expected = has("expected") ? event.remove("expected") : null;
-        Object replacement = has("new") ? event.remove("new") : event.get("value");
-        boolean invokes =
-                says(matched, "invoke") || FieldRule.text(event.get("type")).equalsIgnoreCase("invoke");
+        Object replacement = has("new") ? event.remove("new") : null;
+        Object value = event.get("value");
         if (f.equals(Operation.CAS) && has("expected")) {
-            event.put("value", invokes ? Arrays.asList(expected, replacement) : null);
+            // A completion's value is a result, unless it repeats the new value.
+            boolean isResult = value instanceof Boolean && (has("new") || expected == null);
+            event.put(
+                    "value",
+                    invokes ? Arrays.asList(expected, replacement == null ? value : replacement) : isResult ? value : null);
+        } else if (value == null && replacement != null && invokes && !Functions.QUERIES.contains(f)) {
+            event.put("value", replacement);
         }
         if (invokes) {
             hasInvocations = true;
@@ -304,7 +326,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
         if (readsNil) {
             noteErased("value", event.put("value", null));
-        } else if (hasOutput && (RowHistory.QUERIES.contains(f) || !"".equals(output))) {
+        } else if (hasOutput && !("".equals(output) && f.equals("txn"))) {
             event.put("value", output);
         }
         Map<String, @Nullable Object> ending = new LinkedHashMap<>(event);
@@ -335,6 +357,10 @@ public final class FieldMapping implements CsvTable.Mapping {
     public void finish(HistoryDraft to) {
         if (rules.isEmpty()) {
             return;
+        }
+        to.traits.add(Trait.ANY_SPELLING);
+        if (hasEmptyReads) {
+            to.traits.add(Trait.EMPTY_READS);
         }
         for (RuleMatcher matcher : matchers) {
             if (seen.contains(matcher.rule.field())) {

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Header;
 import java.util.List;
@@ -77,12 +78,12 @@ public record FieldRule(
         return isFlag() ? isTrue(found) == "true".equals(content) : text(found).equals(content);
     }
 
-    static boolean isTrue(@Nullable Object flag) {
+    public static boolean isTrue(@Nullable Object flag) {
         return !FALSE.matcher(text(flag)).matches();
     }
 
     /** Whether the text is a known spelling of true or false. */
-    static boolean isBoolean(String text) {
+    public static boolean isBoolean(String text) {
         return !isTrue(text) || TRUE.matcher(text).matches();
     }
 
@@ -92,11 +93,11 @@ public record FieldRule(
     }
 
     /** Go omits zero values, so a missing field is as good as false, 0 or an empty text. */
-    static boolean isSet(@Nullable Object content) {
+    public static boolean isSet(@Nullable Object content) {
         return !UNSET.contains(text(content).toLowerCase(Locale.ROOT));
     }
 
-    static String text(@Nullable Object content) {
+    public static String text(@Nullable Object content) {
         return content == null ? "" : JepsenEvents.name(content).strip();
     }
 }

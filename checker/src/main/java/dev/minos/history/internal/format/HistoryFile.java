@@ -1,5 +1,10 @@
 package dev.minos.history.internal.format;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.ObjLongConsumer;
+import java.util.Map;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.convention.Conventions;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
@@ -21,16 +26,11 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Reads a file with the reader of its format and the rules of {@code --field}, and guesses the rules that are missing.
+ * Reads a file with the reader of its format and the rules of {@code --field}.
  *
  * @param joined further files of the same history
  */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined) {
-    /** It changes no record, but has the mapping look at each. */
-    private static final List<String> NEUTRAL_RULE = List.of("type=type");
-
-    private static final int GUESSING_ROUNDS = 3;
-
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
         this(file, options, fields, List.of());
     }
@@ -50,43 +50,25 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
             boolean hasIgnoredFields,
             long firstLineOutOfOrder) {}
 
-    /** Functions keep their names, or get those that the built-in models know. */
+    /** The names under which the built-in models get the functions. */
     public enum Naming {
+        /** Those of events stay. */
         AS_WRITTEN,
-        STANDARD
+        /** Those that the built-in models know. */
+        STANDARD,
+        /** The same, but the file is not refused for what only the built-in models need. */
+        FOR_OWN_MODEL
     }
 
-    /** A field that holds only names of functions is used at once; any other guess is left to the user. */
     public Report read(Naming naming, LongConsumer bytesRead) throws IOException {
         return read(naming, bytesRead, List.of());
     }
 
-    private Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
+    /** The same with further notes. */
+    public Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
         FieldMapping mapping = mapping();
-        HistoryDraft draft;
-        try {
-            draft = readAll(mapping, bytesRead);
-        } catch (HistoryFormatException refusal) {
-            if (!Files.isRegularFile(file)) {
-                throw refusal;
-            }
-            FieldGuesses guesses = sample();
-            String certain = guesses.certain();
-            if (certain == null || fields.contains(certain)) {
-                String duration = guesses.duration();
-                String advice = duration == null
-                        ? advice(guesses, refusal)
-                        : ". \"" + duration
-                                + "\" seems to hold durations, but a row needs a start time and an end time";
-                throw new HistoryFormatException(refusal.file(), refusal.line(), refusal.problem() + advice);
-            }
-            String note = "the functions are taken from \"" + BadInput.brief(certain.substring("f=".length())) + '"';
-            return with(List.of(certain)).read(naming, bytesRead, List.of(note));
-        }
+        HistoryDraft draft = readAll(mapping, naming, bytesRead);
         notes.forEach(draft::note);
-        if (naming == Naming.STANDARD) {
-            Functions.standardize(draft, file.toString());
-        }
         var read = draft.columns;
         return new Report(
                 History.of(draft),
@@ -97,48 +79,22 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
                 read.firstLineOutOfOrder);
     }
 
-    /** What to append to a refusal: a guess with which the file was read, and the words that only the user can explain. */
-    private String advice(FieldGuesses guesses, HistoryFormatException refusal) throws IOException {
-        List<String> guess = layout(guesses);
-        for (int round = 1; guesses.knows("f"); round++) {
-            HistoryFile trial = with(guess.isEmpty() ? NEUTRAL_RULE : guess);
-            try {
-                trial.readAll(trial.mapping(), bytes -> {});
-                return FieldRule.advice(guess);
-            } catch (HistoryFormatException next) {
-                if (next.problem().equals(refusal.problem()) && guess.isEmpty()) {
-                    break;
-                } else if (next.problem().endsWith(OutcomeRules.MEANINGS)) {
-                    return (next.problem().equals(refusal.problem()) ? "" : ". " + next.problem())
-                            + FieldRule.advice(guess);
-                }
-                List<String> more = Stream.concat(guess.stream(), layout(trial.sample()).stream())
-                        .distinct()
-                        .toList();
-                if (more.equals(guess) || round == GUESSING_ROUNDS) {
-                    return guess.isEmpty()
-                            ? ""
-                            : ". The guess " + String.join(",", guess) + " is not enough: on line " + next.line() + ", "
-                                    + next.problem();
-                }
-                guess = more;
-            }
+    /** Adds the meaning that the built-in models give to what the reader recorded; throws a {@link BadInput} if it has none. */
+    private static void interpret(HistoryDraft draft, Naming naming, ReadOptions.Keys keys) {
+        Conventions conventions = new Conventions(draft);
+        if (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) {
+            conventions.rename();
         }
-        return "";
-    }
-
-    /**
-     * Guesses what the other fields mean. The first group of rules, which may be empty, says where the parts of an operation
-     * are. Each other group is one reading of a field that varies with the outcome.
-     */
-    public List<List<String>> guessFields() throws IOException {
-        FieldGuesses guesses = sample();
-        Stream<String> others = Stream.concat(guesses.clocks().stream(), new OutcomeGuesses(guesses).marks().stream());
-        return Stream.concat(Stream.of(layout(guesses)), others.map(List::of)).toList();
-    }
-
-    private static List<String> layout(FieldGuesses guesses) {
-        return guesses.layout().stream().filter(FieldRule::isPrintable).toList();
+        conventions.interpret();
+        if (keys != ReadOptions.Keys.INDEPENDENT && (naming == Naming.STANDARD || draft.traits.contains(Trait.ROWS))) {
+            conventions.requireKeys();
+        }
+        if (naming != Naming.FOR_OWN_MODEL) {
+            draft.refuseMisfit();
+        } else if (draft.traits.contains(Trait.RESULT_COLUMN)) {
+            draft.note("the column \"result\" is read as outputs; if it says whether an operation succeeded, use"
+                    + " --field outcome=result");
+        }
     }
 
     /** A file in no known format gets the one in which rules for its fields would read it. */
@@ -156,20 +112,19 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
                 file, options, Stream.concat(fields.stream(), rules.stream()).toList(), joined);
     }
 
-    private FieldGuesses sample() throws IOException {
-        FieldSample sample = new FieldSample();
+    /** Passes the records of each file and their lines to the observer, up to the first error. */
+    public void sample(ObjLongConsumer<Map<String, @Nullable Object>> observer) throws IOException {
         FieldMapping mapping = mapping();
-        mapping.divert(sample);
+        mapping.sample(observer);
         for (HistoryFile part : parts()) {
             try {
                 if (hasNamedFields(part.format())) {
                     part.parse(mapping, bytes -> {});
                 }
-            } catch (HistoryFormatException | FieldSample.Complete stopped) {
+            } catch (HistoryFormatException stopped) {
                 // The records up to here are sample enough.
             }
         }
-        return new FieldGuesses(sample);
     }
 
     List<HistoryFile> parts() {
@@ -182,13 +137,15 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         return new FieldMapping(fields, options.forFile(file).keys());
     }
 
-    private HistoryDraft readAll(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
+    private HistoryDraft readAll(FieldMapping mapping, Naming naming, LongConsumer bytesRead) throws IOException {
+        ReadOptions.Keys keys = options.forFile(file).keys();
         if (!joined.isEmpty()) {
-            return new JoinedFiles(this, mapping).read();
+            return new JoinedFiles(this, mapping).read(draft -> interpret(draft, naming, keys));
         }
         HistoryDraft draft = parse(mapping, bytesRead);
         try {
             mapping.finish(draft);
+            interpret(draft, naming, keys);
         } catch (BadInput e) {
             throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
         }
@@ -226,7 +183,13 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     public static HistoryDraft read(
             Format format, BufferedInputStream in, String file, ReadOptions reading, BlockOptions blocks)
             throws IOException {
-        return read(format, in, file, reading, blocks, new FieldMapping(List.of(), reading.keys()));
+        HistoryDraft draft = read(format, in, file, reading, blocks, new FieldMapping(List.of(), reading.keys()));
+        try {
+            interpret(draft, Naming.AS_WRITTEN, reading.keys());
+        } catch (BadInput e) {
+            throw new HistoryFormatException(file, e.line(), String.valueOf(e.getMessage()));
+        }
+        return draft;
     }
 
     private static HistoryDraft read(

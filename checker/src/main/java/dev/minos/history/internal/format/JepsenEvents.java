@@ -1,5 +1,7 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -33,18 +35,18 @@ import org.jspecify.annotations.Nullable;
  *
  * Events that break the contract are refused with an {@link IllegalArgumentException}.
  */
-final class JepsenEvents {
+public final class JepsenEvents {
     /** A field whose name starts like this, such as {@code fencing_token}, is the field {@code token}. */
     static final String FENCE = "fenc";
 
     /** It marks the final assign of a Kafka test. */
-    static final String SEEK = "seek-to-beginning?";
+    public static final String SEEK = "seek-to-beginning?";
 
     private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue");
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
-    private final WriteResults writeResults = new WriteResults(to);
+    
     private final ReadOptions.Keys keys;
     private final @Nullable TimeUnit timeUnit;
     private final @Nullable KeyFields keyFields;
@@ -159,7 +161,7 @@ final class JepsenEvents {
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
-        writeResults.finish();
+        
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -197,7 +199,7 @@ final class JepsenEvents {
         return time instanceof Number number ? number.doubleValue() : (double) nanos(time, null, "a number as :time");
     }
 
-    static boolean isType(String name) {
+    public static boolean isType(String name) {
         return name.equals("invoke") || name.equals("ok") || name.equals("fail") || name.equals("info");
     }
 
@@ -272,7 +274,11 @@ final class JepsenEvents {
         }
         int position = to.events();
         to.at(nanos(raw)).in(text(raw.mode)).on(text(raw.node));
-        to.invoke(process, f, key, f.equals(Operation.READ) ? null : value);
+        if (f.equals(Operation.CAS) && value instanceof List<?> pair && pair.size() == 2) {
+            to.invokePair(process, f, key, pair.get(0), pair.get(1));
+        } else {
+            to.invokeWhole(process, f, key, value);
+        }
         if (raw.index >= 0) {
             indexed++;
             to.columns.invokedIndexShift.set(to.size() - 1, raw.index - position);
@@ -307,7 +313,7 @@ final class JepsenEvents {
                 .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
-            writeResults.add(open);
+            
         } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
             to.unknown(process, error);
         } else if (type.equals("info")) {

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import java.util.function.Consumer;
 import dev.minos.history.Format;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.column.HistoryDraft;
@@ -54,7 +55,7 @@ final class JoinedFiles {
         return format == Format.JSONL ? Format.JSON : format;
     }
 
-    HistoryDraft read() throws IOException {
+    HistoryDraft read(Consumer<HistoryDraft> interpret) throws IOException {
         for (HistoryFile part : source.parts()) {
             try {
                 add(part);
@@ -63,7 +64,9 @@ final class JoinedFiles {
             }
         }
         try {
-            return build();
+            HistoryDraft draft = build();
+            interpret.accept(draft);
+            return draft;
         } catch (BadInput e) {
             Map.Entry<Long, Path> file = Objects.requireNonNullElse(files.lowerEntry(e.line()), files.firstEntry());
             throw new HistoryFormatException(

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * place, a few ns a field and without objects; any other line goes to Jackson, which also says what is wrong with it.
  * Both fill the same fields; {@code FastPathProperties} holds that they agree.
  */
-final class JsonLine {
+public final class JsonLine {
     static final int INDEX = 0;
     static final int TIME = 1;
     static final int PROCESS = 2;
@@ -61,7 +61,7 @@ final class JsonLine {
     /** Anything else, as an object. */
     static final byte OBJECT = 5;
 
-    static final List<String> NAMES = List.of(
+    public static final List<String> NAMES = List.of(
             "index", "time", "process", "type", "f", "key", "value", "mode", "node", "version", "error", "actual",
             "final?", "token", "resent");
 

@@ -1,5 +1,8 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.text.BadInput;
+import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
@@ -28,7 +31,7 @@ public final class JsonlReader {
     private final LineSource<JsonLine> lines;
     private final JsonLine parsed = new JsonLine();
     private final HistoryDraft to = new HistoryDraft();
-    private final WriteResults writeResults = new WriteResults(to);
+    
     private final Columns columns = to.columns;
     private final Names types = new Names();
     private final short read = to.read;
@@ -69,7 +72,7 @@ public final class JsonlReader {
                 throw malformed(e);
             }
         }
-        writeResults.finish();
+        
         Indexes.repair(to);
         if (keys == ReadOptions.Keys.INDEPENDENT) {
             to.note("--independent has no effect on this format, whose operations have a key field");
@@ -139,11 +142,8 @@ public final class JsonlReader {
         if ((f == read || f == to.cas) && !said(JsonLine.KEY) && said(JsonLine.VALUE)) {
             IndependentValue.refuse(f == read ? Operation.READ : Operation.CAS, line.object(JsonLine.VALUE));
         }
-        if (f == to.cas) {
-            if (line.kind(JsonLine.VALUE) != JsonLine.PAIR) {
-                throw new IllegalArgumentException("expected the \"value\" of a cas to be [expected, new]");
-            }
-            expected = value(JsonLine.FIRST);
+        if (f == to.cas && line.kind(JsonLine.VALUE) == JsonLine.PAIR) {
+expected = value(JsonLine.FIRST);
             argument = value(JsonLine.SECOND);
         } else {
             argument = value(JsonLine.VALUE);
@@ -168,13 +168,8 @@ public final class JsonlReader {
         }
         int row = to.close(process, type == ok ? Outcome.OK : type == fail ? Outcome.FAIL : Outcome.INFO);
         columns.completedNanos.set(row, time());
-        if (type == ok && f != to.cas) {
-            columns.result.set(row, f == to.write && repeats(row) ? columns.argument.get(row) : value(JsonLine.VALUE));
-        } else if (type == ok && line.kind(JsonLine.VALUE) != JsonLine.PAIR) {
-            Functions.answerCas(to, row, line.object(JsonLine.VALUE));
-        }
         if (type == ok) {
-            writeResults.add(row);
+            columns.result.set(row, result(row, process));
         }
         if (line.kind(JsonLine.VERSION) == JsonLine.LONG) {
             columns.version.set(row, line.number(JsonLine.VERSION));
@@ -202,18 +197,32 @@ public final class JsonlReader {
                     + process + ", whose open operation is on "
                     + (columns.key.get(row) == History.NONE ? "no key" : "key " + to.keys.get(columns.key.get(row))));
         }
-        boolean cas = columns.f.get(row) == to.cas;
-        boolean isResult = type == ok && !(cas && line.kind(JsonLine.VALUE) == JsonLine.PAIR);
-        if (!isResult && said(JsonLine.VALUE) && to.storesArgument(row) && !repeats(row)) {
-            Object argument = to.values.get(columns.argument.get(row));
-            Object invoked = cas ? Arrays.asList(to.values.get(columns.expected.get(row)), argument) : argument;
-            throw new IllegalArgumentException("a completion with the value " + line.object(JsonLine.VALUE)
-                    + " by process " + process + ", whose open operation has the value " + invoked);
+        if (type != ok && said(JsonLine.VALUE) && to.storesArgument(row) && !repeats(row)) {
+            throw new IllegalArgumentException(otherValue(row, process));
         }
     }
 
+    private int result(int row, int process) {
+        boolean isPair = columns.expected.get(row) != History.NONE;
+        if (to.storesArgument(row) && repeats(row)) {
+            return isPair ? Columns.ECHO : columns.argument.get(row);
+        }
+        if (isPair && line.kind(JsonLine.VALUE) == JsonLine.PAIR && !to.hasMisfit()) {
+            to.misfit(new BadInput(lines.line(), otherValue(row, process)));
+        }
+        return value(JsonLine.VALUE);
+    }
+
+    private String otherValue(int row, int process) {
+        Object argument = to.values.get(columns.argument.get(row));
+        int expected = columns.expected.get(row);
+        Object invoked = expected == History.NONE ? argument : Arrays.asList(to.values.get(expected), argument);
+        return "a completion with the value " + line.object(JsonLine.VALUE) + " by process " + process
+                + ", whose open operation has the value " + invoked;
+    }
+
     private boolean repeats(int row) {
-        return columns.f.get(row) == to.cas
+        return columns.expected.get(row) != History.NONE
                 ? line.kind(JsonLine.VALUE) == JsonLine.PAIR
                         && value(JsonLine.FIRST) == columns.expected.get(row)
                         && value(JsonLine.SECOND) == columns.argument.get(row)

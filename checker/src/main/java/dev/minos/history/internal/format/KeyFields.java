@@ -1,5 +1,8 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
+import java.util.List;
+import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
@@ -51,10 +54,13 @@ final class KeyFields {
     private boolean readsAWrite() {
         BitSet written = new BitSet();
         BitSet read = new BitSet();
-        short readFunction = to.functions.id(Operation.READ);
+        List<String> names = to.functions.all().stream().map(Functions::standard).toList();
         for (int i = 0; i < to.columns.size; i++) {
-            written.set(to.columns.argument.get(i));
-            read.set(to.columns.f.get(i) == readFunction ? to.columns.result.get(i) : Values.NULL);
+            if (names.get(to.columns.f.get(i)).equals(Operation.READ)) {
+                read.set(to.columns.resultOf(i));
+            } else {
+                written.set(to.columns.argument.get(i));
+            }
         }
         read.clear(Values.NULL);
         return read.intersects(written);
@@ -62,7 +68,7 @@ final class KeyFields {
 
     private void ignore(String reason) {
         for (int i = 0; i < to.columns.size; i++) {
-            to.columns.key.set(i, History.NONE);
+            to.columns.reinterpret(Part.KEY, i, History.NONE);
         }
         to.note("the field :key was ignored, as Jepsen ignores it: " + reason);
     }

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Header;
@@ -11,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides how an operation ended, in the same way for a row and for an event. One thread, one file. */
-final class OutcomeRules {
+public final class OutcomeRules {
     /** The end of the refusal of unknown words. */
-    static final String MEANINGS = "MEANING is ok, fail (definitely no effect), info (indeterminate), absent (the key"
+    public static final String MEANINGS = "MEANING is ok, fail (definitely no effect), info (indeterminate), absent (the key"
             + " was not found) or mismatch (a cas saw another value)";
 
     /**
@@ -115,7 +116,7 @@ final class OutcomeRules {
         boolean isOverruled =
                 reporting != null && rule.holds(null) && !rule.field().equals(reporting);
         return switch (rule.meaning()) {
-            case "absent" -> RowHistory.QUERIES.contains(completion.f()) && !isOverruled;
+            case "absent" -> Functions.QUERIES.contains(completion.f()) && !isOverruled;
             case Operation.MISMATCH -> completion.f().equals(Operation.CAS) && !isOverruled;
             default -> true;
         };

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.rows.Header;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Column;
@@ -14,20 +15,48 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The words by which rows state an outcome. */
-final class OutcomeWords {
+public final class OutcomeWords {
     /** Other columns have these words, too: flags and log levels. */
     private static final Set<String> COMMON = Set.of("true", "false", "info");
 
     private OutcomeWords() {}
 
     /** Null if the word, in lower case and without punctuation, is no outcome. */
-    static @Nullable Outcome of(String word) {
+    public static @Nullable Outcome of(String word) {
         return switch (word) {
             case "ok", "success", "succeeded", "true" -> Outcome.OK;
             case "fail", "failed", "failure", "false", Operation.MISMATCH -> Outcome.FAIL;
             case "info", "unknown", "indeterminate", "timeout", "timedout" -> Outcome.INFO;
             default -> null;
         };
+    }
+
+    static boolean isStated(Row row) {
+        return row.text(Column.OUTCOME) != null && !row.word(Column.OUTCOME).equals("null");
+    }
+
+    /** Whether the word says that an operation failed or is indeterminate, and cannot be what it returned. */
+    static boolean isFailure(String word) {
+        return !word.equals("false") && of(word) != null && of(word) != Outcome.OK;
+    }
+
+    /** Whether the column of outcomes is named "result" and holds outputs: true or false, or other things and never "ok". */
+    static boolean areOutputs(List<Row> rows) {
+        boolean hasBooleans = false;
+        boolean hasOk = false;
+        boolean hasOthers = false;
+        for (Row row : rows) {
+            Header header = row.header();
+            if (header.has(Column.RESULT)
+                    || (header.has(Column.OUTCOME) && !Header.plain(header.name(Column.OUTCOME)).equals("result"))) {
+                return false;
+            }
+            String word = row.word(Column.OUTCOME);
+            hasBooleans |= word.equals("true") || word.equals("false");
+            hasOk |= of(word) == Outcome.OK;
+            hasOthers |= of(word) == null && isStated(row);
+        }
+        return hasBooleans || (hasOthers && !hasOk);
     }
 
     /** Refuses outcomes in a column of unknown name: every row would pass for ok, which changes verdicts both ways. */

@@ -1,5 +1,8 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.IndependentValue;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
@@ -27,14 +30,8 @@ import org.jspecify.annotations.Nullable;
  * and the process is filled in afterwards.
  */
 public final class RowHistory {
-    /** The value of these is what they returned; that of all others is their argument. */
-    static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
-
-    /** These take no boolean, so one as their value says whether they were done. */
-    private static final Set<String> ATTEMPTS = Set.of("acquire", "release");
-
-    private static final Set<String> ON_ONE_KEY =
-            Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
+    /** These always take an argument, so their only value is no result. */
+    private static final Set<String> INSERTIONS = Set.of("append", "add", "enqueue");
 
     /** Whether cells have types. */
     public enum Cells {
@@ -49,10 +46,10 @@ public final class RowHistory {
     private final Timeline timeline;
     private final ProcessNumbers processes;
     private final boolean rowPerLine;
-    private final boolean keyed;
+    /** The column of outputs; that of outcomes if it is named "result" and holds outputs. */
+    private final Column output;
+
     private final boolean hasOutputs;
-    /** Whether no update has an output but the empty text, which a Go struct has where there is no result. */
-    private final boolean updatesReturnNothing;
     /** Whether it is a CSV table of appended texts, and whether one of them starts with a bracket. */
     private final boolean hasAppends;
 
@@ -78,13 +75,11 @@ public final class RowHistory {
         processes = new ProcessNumbers(rows);
         rowPerLine = IntStream.range(1, rows.size())
                 .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
-        keyed = keys != ReadOptions.Keys.SINGLE && rows.stream().anyMatch(row -> cell(row, Column.KEY) != null);
-        hasOutputs = rows.stream().anyMatch(row -> row.header().has(Column.RESULT));
+        output = OutcomeWords.areOutputs(rows) ? Column.OUTCOME : Column.RESULT;
+        hasOutputs = rows.stream().anyMatch(row -> row.header().has(output));
         laneOfRow = new int[rows.size()];
-        updatesReturnNothing =
-                rows.stream().allMatch(row -> row.text(Column.RESULT) == null || QUERIES.contains(f(row)));
         boolean hasOnlyRegisters =
-                keys == ReadOptions.Keys.INDEPENDENT && ofClients().allMatch(row -> ON_ONE_KEY.contains(f(row)));
+                keys == ReadOptions.Keys.INDEPENDENT && ofClients().allMatch(row -> Functions.ON_ONE_KEY.contains(f(row)));
         outputsRepeatKeys = ofClients().allMatch(row -> isKeyInValue(row) && !writesItsKey(row))
                 && (hasOnlyRegisters || ofClients().noneMatch(this::hasBareOutput));
     }
@@ -95,7 +90,7 @@ public final class RowHistory {
 
     private boolean writesItsKey(Row row) {
         String f = f(row);
-        if (QUERIES.contains(f) || IndependentValue.of(f, cell(row, Column.VALUE)) == null) {
+        if (Functions.QUERIES.contains(f) || IndependentValue.of(f, cell(row, Column.VALUE)) == null) {
             return false;
         }
         Object value = value(row, f);
@@ -105,7 +100,7 @@ public final class RowHistory {
     }
 
     private boolean hasBareOutput(Row row) {
-        Object output = QUERIES.contains(f(row)) && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
+        Object output = Functions.QUERIES.contains(f(row)) && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
         return output != null && withItsKey(row, output) == null;
     }
 
@@ -128,9 +123,16 @@ public final class RowHistory {
     }
 
     private HistoryDraft build() {
+        to.traits.addAll(List.of(Trait.ROWS, Trait.ANY_SPELLING));
+        if (hasOutputs) {
+            to.traits.add(Trait.OUTPUTS);
+        }
+        if (output == Column.OUTCOME) {
+            to.traits.add(Trait.RESULT_COLUMN);
+        }
         timeline.events().forEach(this::add);
         IntStream.range(0, rows.size())
-                .filter(r -> !timeline.hasEnd(r) && outcome(rows.get(r)) == Outcome.FAIL)
+                .filter(r -> !timeline.hasEnd(r) && mayHaveFailed(rows.get(r)))
                 .forEach(r -> add(2 * r + 1));
         long unstated = rows.stream()
                 .filter(row -> row.text(Column.OUTCOME) == null && row.error() != null)
@@ -163,7 +165,7 @@ public final class RowHistory {
             if (event % 2 == 0) {
                 invoke(event / 2, row);
             } else {
-                complete(laneOfRow[event / 2], row);
+                complete(event / 2, row);
             }
         } catch (IllegalArgumentException e) {
             throw new BadInput(row.line(), String.valueOf(e.getMessage()));
@@ -176,47 +178,32 @@ public final class RowHistory {
         String f = f(row);
         Object key = key(row);
         Object value = value(row, f);
-        if (key == null && keyed && ON_ONE_KEY.contains(f)) {
-            throw row.bad(Column.KEY, "other rows have a key, so this one needs one too");
-        }
         to.columns.hasIgnoredFields |= !row.header().ignored().isEmpty() || value instanceof Map;
         int position = to.events();
         to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
+        String name = writtenF(row);
         if (!f.equals(Operation.CAS)) {
-            boolean isResult = QUERIES.contains(f) || (value instanceof Boolean && ATTEMPTS.contains(f));
-            to.invoke(lane, f, key, isResult ? null : value);
+            to.invokeWhole(lane, name, key, !hasOutputs && Functions.QUERIES.contains(f) ? null : value);
         } else if (row.header().has(Column.EXPECTED)) {
-            to.invokeCas(lane, key, cell(row, Column.EXPECTED), value);
+            to.invokePair(lane, name, key, cell(row, Column.EXPECTED), value);
+        } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value) instanceof List<?> pair
+                && pair.size() == 2) {
+            to.invokePair(lane, name, key, pair.get(0), pair.get(1));
         } else {
-            Object pair = cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value;
-            if (!(pair instanceof List<?> list) || list.size() != 2) {
-                throw row.bad(Column.VALUE, "a cas needs [expected, new], or a column \"expected\"");
-            }
-            to.invoke(lane, f, key, pair);
+            to.invokeWhole(lane, name, key, value);
         }
         to.columns.process.set(to.size() - 1, processes.of(row, r));
         to.columns.invokedIndexShift.set(to.size() - 1, (int) (rowPerLine ? row.line() : r) - position);
     }
 
-    private void complete(int lane, Row row) {
+    private void complete(int r, Row row) {
+        int lane = laneOfRow[r];
         int open = to.openRow(lane);
-        Outcome outcome = outcome(row);
+        Outcome stated = outcome(row);
+        Outcome outcome = stated == Outcome.OK && !timeline.hasEnd(r) ? Outcome.INFO : stated;
         String error = row.word(Column.OUTCOME).equals(Operation.MISMATCH) ? Operation.MISMATCH : row.error();
         switch (outcome) {
-            case OK -> {
-                String f = f(row);
-                Object result = updatesReturnNothing && !QUERIES.contains(f) ? null : cell(row, Column.RESULT);
-                IndependentValue pair = outputsRepeatKeys ? withItsKey(row, result) : null;
-                if (result == null && mayReturnValue(f)) {
-                    result = value(row, f);
-                    if (result != null && !Functions.KNOWN.contains(f)) {
-                        ambiguous.add(f);
-                    }
-                }
-                result = pair == null ? result : pair.value();
-                to.columns.hasIgnoredFields |= result instanceof Map || ("".equals(result) && QUERIES.contains(f));
-                to.ok(lane, result);
-            }
+            case OK -> to.ok(lane, result(row));
             case FAIL -> {
                 to.fail(lane, error);
                 to.columns.hasIgnoredFields |= row.word(Column.OUTCOME).equals("false");
@@ -225,37 +212,76 @@ public final class RowHistory {
                     to.columns.actual.set(open, to.values.intern(actual));
                 }
             }
-            case INFO -> to.unknown(lane, error);
+            case INFO -> {
+                to.unknown(lane, error);
+                if (isOutput(row)) {
+                    // To the built-in models, it may still say whether the operation succeeded.
+                    to.columns.result.set(open, to.values.intern(cell(row, output)));
+                }
+            }
         }
         freeLanes.push(lane);
     }
 
-    /** Whether the value of a row without an output stands for its result. A putIfAbsent may really return nothing. */
-    private boolean mayReturnValue(String f) {
-        return !Functions.repeatsArgument(f)
-                && !f.startsWith("put")
-                && (!hasOutputs || (Functions.KNOWN.contains(f) && !f.equals(Operation.DELETE)));
+    private @Nullable Object result(Row row) {
+        String f = f(row);
+        Object result = hasOutputs ? cell(row, output) : mayReturnValue(f) ? value(row, f) : null;
+        if (!hasOutputs && result != null && !Functions.KNOWN.contains(f)) {
+            ambiguous.add(f);
+        }
+        IndependentValue pair = hasOutputs && outputsRepeatKeys ? withItsKey(row, result) : null;
+        result = pair == null ? result : pair.value();
+        boolean readsEmptyText = Functions.QUERIES.contains(f) && "".equals(result == null ? value(row, f) : result);
+        to.columns.hasIgnoredFields |= result instanceof Map || readsEmptyText;
+        return result;
     }
 
-    private static String f(Row row) {
+    /** Whether the one value of a table without outputs may be a result. A putIfAbsent may really return nothing. */
+    private static boolean mayReturnValue(String f) {
+        return !Functions.repeatsArgument(f) && !f.startsWith("put") && !INSERTIONS.contains(f);
+    }
+
+    private static String writtenF(Row row) {
         String text = row.text(Column.F);
         if (text == null || text.equalsIgnoreCase("ok")) {
             throw row.bad(Column.F, "expected a function: read, write, cas, …");
         }
-        return Functions.standard(text);
+        return text.startsWith(":") ? text.substring(1) : text;
+    }
+
+    /** The standard name, by which the cells of a row are told apart. */
+    private static String f(Row row) {
+        return Functions.standard(writtenF(row));
+    }
+
+    private boolean mayHaveFailed(Row row) {
+        return outcome(row) == Outcome.FAIL || (isOutput(row) && row.word(output).equals("false"));
+    }
+
+    /** Whether the row has an output in the column of outcomes. */
+    private boolean isOutput(Row row) {
+        return output == Column.OUTCOME && OutcomeWords.isStated(row) && !OutcomeWords.isFailure(row.word(output));
     }
 
     private Outcome outcome(Row row) {
-        String word = row.word(Column.OUTCOME);
-        if (row.text(Column.OUTCOME) == null || word.equals("null")) {
+        Outcome outcome = OutcomeWords.of(row.word(Column.OUTCOME));
+        if (outcome == null && OutcomeWords.isStated(row)) {
+            if (!isOutput(row)) {
+                throw unknownOutcome(row);
+            }
+            if (!to.hasMisfit()) {
+                to.misfit(unknownOutcome(row));
+            }
+        }
+        if (outcome == null || isOutput(row)) {
             // An error without an outcome does not say whether the operation took effect.
             return row.error() == null ? Outcome.OK : Outcome.INFO;
         }
-        Outcome outcome = OutcomeWords.of(word);
-        if (outcome == null) {
-            throw row.bad(Column.OUTCOME, "expected ok, fail (definitely no effect) or info (indeterminate)");
-        }
         return outcome;
+    }
+
+    private static BadInput unknownOutcome(Row row) {
+        return row.bad(Column.OUTCOME, "expected ok, fail (definitely no effect) or info (indeterminate)");
     }
 
     private @Nullable Object key(Row row) {
@@ -267,7 +293,7 @@ public final class RowHistory {
 
     private @Nullable Object value(Row row, String f) {
         Object value = isKeyInValue(row) ? independent(row, f).value() : cell(row, Column.VALUE);
-        Object replacement = QUERIES.contains(f) ? null : cell(row, Column.NEW);
+        Object replacement = Functions.QUERIES.contains(f) ? null : cell(row, Column.NEW);
         boolean isCasInColumns = f.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
         return replacement != null && (value == null || isCasInColumns) ? replacement : value;
     }
@@ -281,7 +307,7 @@ public final class RowHistory {
     }
 
     private @Nullable Object cell(Row row, Column column) {
-        if (hasAppends && (column == Column.VALUE || column == Column.RESULT)) {
+        if (hasAppends && (column == Column.VALUE || column == output)) {
             return CsvCells.spelled(row, column, hasBrackets);
         }
         Object cell = row.get(column);

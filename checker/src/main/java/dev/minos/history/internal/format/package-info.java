@@ -1,4 +1,4 @@
-/** Readers and writers of history files. Not API. */
+/** Readers of history files, which record each operation as it is written; start at {@code HistoryFile}. Not API. */
 @NullMarked
 package dev.minos.history.internal.format;
 

@@ -102,19 +102,7 @@ public final class CsvTable {
         String sample = TextInput.sample(in);
         Layout layout = layout(sample);
         if (layout == null && mapping != null) {
-            int comments = (int) sample.lines()
-                    .takeWhile(line -> line.isBlank() || line.startsWith("#"))
-                    .count();
-            // A header may itself start with #; then the line below it has times.
-            String first = sample.lines().skip(comments).findFirst().orElse("");
-            boolean isData = first.isEmpty()
-                    || Arrays.stream(first.split("[,;\t|]", -1)).anyMatch(cell -> cell.matches("[ \"]*\\d.*"));
-            layout = new Layout(
-                    isData ? Math.max(0, comments - 1) : comments,
-                    Collections.max(
-                            SEPARATORS,
-                            Comparator.comparingLong(separator ->
-                                    first.chars().filter(c -> c == separator).count())));
+            layout = HeaderSearch.layout(sample.lines().limit(MOST_TITLE_LINES + 2).toList(), SEPARATORS);
         }
         if (layout == null) {
             throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");

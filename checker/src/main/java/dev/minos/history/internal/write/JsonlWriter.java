@@ -3,7 +3,7 @@ package dev.minos.history.internal.write;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
-import dev.minos.history.internal.format.Functions;
+import dev.minos.history.internal.convention.Functions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.IntPredicate;

@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.checker.CheckOptions;
 import dev.minos.history.Format;
 import dev.minos.history.History;
@@ -24,7 +25,7 @@ final class FieldTrials {
 
     static List<JudgedMode> check(HistoryJudge judge, HistoryFile source, Format format, Duration limit)
             throws IOException {
-        History history = source.read(HistoryFile.Naming.STANDARD, bytes -> {}).history();
+        History history = new GuessingReader(source).read(judge.naming(), bytes -> {}).history();
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
         HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
         return new ModelJudge(silent, source.file(), format, null).of(history).modes();

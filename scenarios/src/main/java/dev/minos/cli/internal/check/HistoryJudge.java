@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.cli.internal.model.ModelChoice;
@@ -76,7 +77,14 @@ public record HistoryJudge(
 
     /** Reads a history that is not of a run. */
     public History read(Path file) throws IOException {
-        return Histories.readStandardized(file, reading, fields, progress.reading(Files.size(file)));
+        return new GuessingReader(new HistoryFile(file, reading, fields))
+                .read(naming(), progress.reading(Files.size(file)))
+                .history();
+    }
+
+    /** How a history that is not of a run is read for the chosen model. */
+    HistoryFile.Naming naming() {
+        return models.isOwn() ? HistoryFile.Naming.FOR_OWN_MODEL : HistoryFile.Naming.STANDARD;
     }
 
     /** Jepsen's tests add fields and fail reads freely, so only the other formats get notes about that. */
@@ -122,8 +130,8 @@ public record HistoryJudge(
         HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields, joined);
         Format format = source.format();
         // A run's workload knows its operations by the names that it gave them.
-        HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : HistoryFile.Naming.STANDARD;
-        HistoryFile.Report report = source.read(naming, progress.reading(Files.size(content)));
+        HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : naming();
+        HistoryFile.Report report = new GuessingReader(source).read(naming, progress.reading(Files.size(content)));
         History history = report.history();
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
@@ -142,7 +150,7 @@ public record HistoryJudge(
             throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             List<String> guess = run == null && isHomeMade(format)
-                    ? report.source().guessFields().get(0)
+                    ? new GuessingReader(report.source()).guessFields().get(0)
                     : List.of();
             boolean helps = !guess.isEmpty()
                     && !FieldTrials.attempt(this, report.source().with(guess)).isEmpty();

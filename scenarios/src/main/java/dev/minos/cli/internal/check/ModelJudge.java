@@ -246,8 +246,8 @@ record ModelJudge(
 
     /** The result, but unknown instead of valid if something had to be observed and nothing was. */
     private CheckResult checked(Found found) {
-        // Our own format claims to have tested something; a foreign file is what it is.
-        boolean mustObserve = format == Format.JSONL || asked.failOnVacuous();
+        // The files of Jepsen and other tools keep the verdict that those tools give them.
+        boolean mustObserve = HistoryJudge.isHomeMade(format) || asked.failOnVacuous();
         if (!mustObserve || found.vacuous() == null || found.check().validity() != Validity.VALID) {
             return found.check();
         }

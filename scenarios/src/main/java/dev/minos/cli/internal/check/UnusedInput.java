@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.checker.Validity;
 import dev.minos.cli.internal.model.IgnoredFailures;
 import dev.minos.history.Event;
@@ -77,7 +78,7 @@ final class UnusedInput {
             unused.add(new Unused(Kind.SHADOWED, field, what, List.of(field + "=" + field)));
         }
         if (report.hasIgnoredFields() && history.size() <= MAX_OPERATIONS) {
-            for (List<String> rules : report.source().guessFields()) {
+            for (List<String> rules : new GuessingReader(report.source()).guessFields()) {
                 if (!rules.isEmpty() && !rules.equals(NAMED)) {
                     unused.add(guessed(rules));
                 }

@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.model;
 
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
@@ -115,7 +116,8 @@ public final class IgnoredFailures {
         if (suspects.length == 0 || Models.invariant(options.model())) {
             return List.of();
         }
-        if (history.size() <= MAX_OPERATIONS) {
+        // The trial rewrites the history in the terms of the built-in models.
+        if (history.size() <= MAX_OPERATIONS && ConfiguredModel.of(options.model()).isBuiltIn()) {
             List<Operation> all = IntStream.range(0, history.size())
                     .mapToObj(history::operation)
                     .toList();

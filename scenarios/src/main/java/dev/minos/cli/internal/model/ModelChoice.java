@@ -33,6 +33,11 @@ public record ModelChoice(@Nullable String name, @Nullable InitialOption initial
     public record Chosen(
             Model<?> model, Model<?> plain, Format format, List<String> notes, Function<String, Model<?>> alike) {}
 
+    /** Whether the name is that of a class. */
+    public boolean isOwn() {
+        return name != null && ModelNames.isClass(name);
+    }
+
     /** @throws IllegalArgumentException if the initial value is no state of the model, or two models fit */
     public Chosen forHistory(History history, Format format, ReadOptions.Keys keys) {
         String given = name == null && format == Format.PORCUPINE_KV ? APPENDING : name;

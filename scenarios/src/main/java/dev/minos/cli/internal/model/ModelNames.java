@@ -23,6 +23,11 @@ public final class ModelNames {
         }
     }
 
+    /** Whether there is a class of this name. The built-in models have names that no class has by convention. */
+    static boolean isClass(String name) {
+        return ModelNames.class.getClassLoader().getResource(name.replace('.', '/') + ".class") != null;
+    }
+
     private static Model<?> load(String name, String unknown) {
         try {
             Class<?> type = Class.forName(name, false, ModelNames.class.getClassLoader());

@@ -1,5 +1,8 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.guess;
 
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.format.FieldMapping;
+import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import java.util.ArrayList;

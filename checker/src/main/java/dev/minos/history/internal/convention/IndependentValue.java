@@ -1,4 +1,4 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.convention;
 
 import dev.minos.history.Operation;
 import dev.minos.history.internal.edn.Edn;
@@ -8,9 +8,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code [key value]} of Jepsen's independent workloads. Only a vector or list is one; a set has no order. */
-record IndependentValue(@Nullable Object key, @Nullable Object value) {
+public record IndependentValue(@Nullable Object key, @Nullable Object value) {
     /** Null if the value has another shape. A cas may also be flat: {@code [key old new]}. */
-    static @Nullable IndependentValue of(String f, @Nullable Object value) {
+    public static @Nullable IndependentValue of(String f, @Nullable Object value) {
         if (value instanceof List<?> list && list.size() == 2) {
             return new IndependentValue(list.get(0), list.get(1));
         }
@@ -21,14 +21,13 @@ record IndependentValue(@Nullable Object key, @Nullable Object value) {
     }
 
     /** Returns null unless the other value is a pair with this key. */
-    @Nullable
-    IndependentValue repeatedIn(@Nullable Object other) {
+    public @Nullable IndependentValue repeatedIn(@Nullable Object other) {
         IndependentValue pair = of(Operation.READ, other);
         return pair != null && Objects.equals(pair.key, key) ? pair : null;
     }
 
     /** An invocation must name its key. */
-    static IndependentValue ofInvocation(String f, @Nullable Object value) {
+    public static IndependentValue ofInvocation(String f, @Nullable Object value) {
         IndependentValue pair = of(f, value);
         if (pair == null) {
             throw new IllegalArgumentException("expected the :value of independent keys to be [key value], not "
@@ -38,7 +37,7 @@ record IndependentValue(@Nullable Object key, @Nullable Object value) {
     }
 
     /** Refuses an invocation that makes sense only with independent keys. */
-    static void refuse(String f, @Nullable Object value) {
+    public static void refuse(String f, @Nullable Object value) {
         if (value instanceof List<?> list
                 && ((f.equals(Operation.READ) && list.size() == 2 && list.get(0) != null && list.get(1) == null)
                         || (f.equals(Operation.CAS) && list.size() == 3))) {

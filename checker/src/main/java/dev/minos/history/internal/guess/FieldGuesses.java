@@ -1,5 +1,10 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.guess;
 
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.format.OutcomeWords;
+import dev.minos.history.internal.format.JsonLine;
+import dev.minos.history.internal.format.JepsenEvents;
+import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
@@ -330,11 +335,11 @@ final class FieldGuesses {
     }
 
     List<Integer> reads() {
-        return where(r -> completes(r) && RowHistory.QUERIES.contains(f(r)));
+        return where(r -> completes(r) && Functions.QUERIES.contains(f(r)));
     }
 
     boolean returnsData(int r) {
-        return completes(r) && RowHistory.QUERIES.contains(f(r)) && FieldRule.isSet(result(r));
+        return completes(r) && Functions.QUERIES.contains(f(r)) && FieldRule.isSet(result(r));
     }
 
     private String result(int r) {

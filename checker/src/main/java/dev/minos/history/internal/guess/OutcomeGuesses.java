@@ -1,9 +1,10 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.guess;
 
-import static dev.minos.history.internal.format.FieldGuesses.MOST_WORDS;
-import static dev.minos.history.internal.format.FieldGuesses.UPDATES;
-import static dev.minos.history.internal.format.FieldGuesses.outcome;
-import static dev.minos.history.internal.format.FieldGuesses.where;
+import dev.minos.history.internal.format.FieldRule;
+import static dev.minos.history.internal.guess.FieldGuesses.MOST_WORDS;
+import static dev.minos.history.internal.guess.FieldGuesses.UPDATES;
+import static dev.minos.history.internal.guess.FieldGuesses.outcome;
+import static dev.minos.history.internal.guess.FieldGuesses.where;
 
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Header;

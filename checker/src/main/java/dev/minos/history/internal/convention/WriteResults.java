@@ -1,5 +1,7 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.convention;
 
+import org.jspecify.annotations.Nullable;
+import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
@@ -18,51 +20,34 @@ import java.util.stream.IntStream;
 final class WriteResults {
     private final HistoryDraft to;
     private final Columns columns;
-    private final BitSet echoes = new BitSet();
-    private boolean allWritesEcho = true;
-    private boolean hasOtherResults;
-
+    
     WriteResults(HistoryDraft to) {
         this.to = to;
         columns = to.columns;
     }
 
-    /** Takes an ok completion. An echo is dropped at once, so that an ordinary history needs no second pass. */
-    void add(int row) {
-        if (!to.storesArgument(row)) {
-            return;
+    void settle() {
+        boolean allWritesEcho = true;
+        boolean hasOtherResults = false;
+        for (int row = 0; row < columns.size; row++) {
+            if (to.storesArgument(row) && columns.outcome.get(row) == Outcome.OK.ordinal() && !isEchoingWrite(row)) {
+                allWritesEcho &= columns.f.get(row) != to.write;
+                hasOtherResults |= columns.resultOf(row) != Values.NULL;
+            }
         }
-        boolean isWrite = columns.f.get(row) == to.write;
-        int result = columns.result.get(row);
-        if (isWrite && result == columns.argument.get(row)) {
-            echoes.set(row);
-            columns.result.set(row, Values.NULL);
-        } else {
-            allWritesEcho &= !isWrite;
-            hasOtherResults |= result != Values.NULL;
-        }
-    }
-
-    /** Call it after the last event. */
-    void finish() {
-        if (!allWritesEcho) {
-            // A write that returned its argument may have replaced an equal value.
-            echoes.stream().forEach(row -> columns.result.set(row, columns.argument.get(row)));
+        // Otherwise a write that returned its argument may have replaced an equal value.
+        for (int row = 0; allWritesEcho && row < columns.size; row++) {
+            if (isEchoingWrite(row) && columns.result.get(row) != Values.NULL) {
+                columns.result.set(row, Columns.ECHO);
+            }
         }
         if (hasOtherResults) {
             splitVersions();
         }
     }
 
-    /** The same for a complete history whose functions were renamed. */
-    static void settle(HistoryDraft to) {
-        WriteResults results = new WriteResults(to);
-        for (int row = 0; row < to.size(); row++) {
-            if (to.columns.outcome.get(row) == Outcome.OK.ordinal()) {
-                results.add(row);
-            }
-        }
-        results.finish();
+    private boolean isEchoingWrite(int row) {
+        return columns.f.get(row) == to.write && columns.result.get(row) == columns.argument.get(row);
     }
 
     private void splitVersions() {
@@ -70,7 +55,7 @@ final class WriteResults {
         for (int row = 0; row < columns.size; row++) {
             if (to.storesArgument(row)
                     && columns.result.get(row) != columns.argument.get(row)
-                    && to.values.get(columns.result.get(row)) instanceof List<?> pair) {
+                    && to.values.get(columns.resultOf(row)) instanceof List<?> pair) {
                 if (pair.size() != 2
                         || !(pair.get(0) instanceof Long version)
                         || !to.repeats(row, Arrays.asList(null, pair.get(1)))) {
@@ -87,25 +72,25 @@ final class WriteResults {
         }
     }
 
-    private IntColumn values(int row) {
-        return to.storesArgument(row) ? columns.argument : columns.result;
+    private @Nullable Object value(int row) {
+        return to.values.get(to.storesArgument(row) ? columns.argument.get(row) : columns.resultOf(row));
     }
 
     /** A cas of {@code [nil [old new]]} was read as one from nil to a pair. */
     private boolean hasPair(int row) {
-        Object value = to.values.get(values(row).get(row));
+        Object value = value(row);
         return columns.expected.get(row) <= Values.NULL
                 && (value == null || (value instanceof List<?> pair && pair.size() == 2));
     }
 
     private void split(int row) {
-        if (to.storesArgument(row) && to.values.get(columns.result.get(row)) instanceof List) {
-            columns.result.set(row, Values.NULL);
+        if (to.storesArgument(row) && to.values.get(columns.resultOf(row)) instanceof List) {
+            columns.reinterpret(Part.RESULT, row, Values.NULL);
         }
-        if (to.values.get(values(row).get(row)) instanceof List<?> pair) {
-            values(row).set(row, to.values.intern(pair.get(1)));
+        if (value(row) instanceof List<?> pair) {
+            columns.reinterpret(to.storesArgument(row) ? Part.ARGUMENT : Part.RESULT, row, to.values.intern(pair.get(1)));
             if (columns.f.get(row) == to.cas) {
-                columns.expected.set(row, to.values.intern(pair.get(0)));
+                columns.reinterpret(Part.EXPECTED, row, to.values.intern(pair.get(0)));
             } else if (pair.get(0) instanceof Long version) {
                 columns.version.set(row, version);
             }

@@ -1,5 +1,6 @@
-package dev.minos.history.internal.format;
+package dev.minos.history.internal.guess;
 
+import dev.minos.history.internal.format.HistoryFile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,21 +12,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HistoryFileTest {
+class GuessingReaderTest {
     private static final String TABLE = "what,value,start,end\nput,a,1,2\n";
 
     @Test
     void theReportKeepsTheGuessedRule(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("h"), TABLE);
         HistoryFile.Report report =
-                new HistoryFile(file, ReadOptions.detect(), List.of()).read(HistoryFile.Naming.STANDARD, bytes -> {});
+                new GuessingReader(new HistoryFile(file, ReadOptions.detect(), List.of())).read(HistoryFile.Naming.STANDARD, bytes -> {});
         assertEquals(List.of("f=what"), report.source().fields());
     }
 
     @Test
     void anErrorIsNotTakenForTheEndOfTheSample(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("h"), TABLE);
-        HistoryFile source = new HistoryFile(file, ReadOptions.detect(), List.of("no rule"));
+        GuessingReader source = new GuessingReader(new HistoryFile(file, ReadOptions.detect(), List.of("no rule")));
         assertThrows(IllegalArgumentException.class, source::guessFields);
     }
 
@@ -36,7 +37,7 @@ class HistoryFileTest {
             rows.append("put,").append((char) (0x4E00 + row)).append(",1,2\n");
         }
         Path file = Files.writeString(directory.resolve("h"), "what,val,start,end\n" + rows + "no function,a,1,2\n");
-        HistoryFile source = new HistoryFile(file, ReadOptions.detect(), List.of());
+        GuessingReader source = new GuessingReader(new HistoryFile(file, ReadOptions.detect(), List.of()));
         assertEquals(List.of(List.of("f=what")), source.guessFields());
     }
 }

@@ -1,0 +1,135 @@
+package dev.minos.history.internal.convention;
+
+import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import dev.minos.history.Values;
+import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.column.Originals.Part;
+import dev.minos.history.internal.text.BadInput;
+import java.util.List;
+
+/**
+ * Interprets recorded operations for the built-in models. Their engines work on the columns of a history, so the
+ * interpretation goes there, once, and {@link Columns#reinterpret} keeps what was recorded for every other model. What only
+ * the built-in models cannot use is a {@linkplain HistoryDraft#misfit misfit}. One thread, one history.
+ */
+public final class Conventions {
+    private final HistoryDraft to;
+    private final Columns columns;
+
+    public Conventions(HistoryDraft to) {
+        this.to = to;
+        columns = to.columns;
+    }
+
+    /** Gives every function its standard name. Call it before {@link #interpret}, if at all. */
+    public void rename() {
+        List<String> names = to.functions.all();
+        short[] ids = new short[names.size()];
+        boolean renames = false;
+        for (int f = 0; f < ids.length; f++) {
+            ids[f] = to.functions.id(Functions.standard(names.get(f)));
+            renames |= ids[f] != f;
+        }
+        boolean isOfRows = to.traits.contains(Trait.ROWS);
+        for (int row = 0; renames && row < columns.size; row++) {
+            short f = columns.f.get(row);
+            if (ids[f] != f) {
+                columns.reinterpret(Part.F, row, ids[f]);
+                if (!isOfRows && columns.key.get(row) == History.NONE && columns.argument.get(row) != Values.NULL) {
+                    doubtKeyless(row, names.get(f));
+                }
+            }
+        }
+    }
+
+    /** The value of an event without a key may hold that key. */
+    private void doubtKeyless(int row, String name) {
+        String f = Functions.standard(name);
+        Object argument = to.values.get(columns.argument.get(row));
+        if (!f.equals(Operation.CAS)
+                && argument instanceof List<?> steps
+                && steps.stream().anyMatch(List.class::isInstance)) {
+            return; // A transaction may have any name.
+        }
+        try {
+            IndependentValue.refuse(f, argument);
+        } catch (IllegalArgumentException e) {
+            misfit(row, String.valueOf(e.getMessage()));
+        }
+        if (name.equalsIgnoreCase("get") && !to.traits.contains(Trait.ANY_SPELLING)) {
+            misfit(row, "a get has a value and no key; if that is its key, name it \"key\"");
+        }
+    }
+
+    /** Decides what the arguments and results mean. */
+    public void interpret() {
+        boolean isOfRows = to.traits.contains(Trait.ROWS);
+        if (isOfRows) {
+            new RowResults(to).settle();
+        }
+        for (int row = 0; row < columns.size; row++) {
+            if (columns.f.get(row) == to.cas) {
+                if (columns.expected.get(row) == History.NONE) {
+                    splitCas(row);
+                }
+                answerCas(to, row);
+            }
+        }
+        if (!isOfRows) {
+            new WriteResults(to).settle();
+        }
+    }
+
+    /** The two values of a cas are only another form of its argument, so nothing recorded is lost. */
+    private void splitCas(int row) {
+        if (!(to.values.get(columns.argument.get(row)) instanceof List<?> pair) || pair.size() != 2) {
+            misfit(
+                    row,
+                    "a cas needs [expected, new]"
+                            + (to.traits.contains(Trait.ROWS) ? ", or a column \"expected\"" : " as its value"));
+            return;
+        }
+        if (columns.result.get(row) == columns.argument.get(row)) {
+            columns.result.set(row, Columns.ECHO);
+        }
+        columns.expected.set(row, to.values.intern(pair.get(0)));
+        columns.argument.set(row, to.values.intern(pair.get(1)));
+    }
+
+    /** A cas that returned false is a mismatch. */
+    public static void answerCas(HistoryDraft to, int row) {
+        Columns columns = to.columns;
+        if (columns.f.get(row) == to.cas
+                && columns.result.get(row) > Values.NULL
+                && to.values.holds(columns.result.get(row), false)) {
+            columns.reinterpret(Part.RESULT, row, Values.NULL);
+            columns.reinterpret(Part.OUTCOME, row, Outcome.FAIL.ordinal());
+            columns.error.set(row, HistoryDraft.MISMATCH);
+        }
+    }
+
+    /** Among operations with keys, one without would be checked as a register of its own. */
+    public void requireKeys() {
+        List<String> names = to.functions.all();
+        boolean hasKeys = false;
+        int keyless = -1;
+        for (int row = 0; row < columns.size && !(hasKeys && keyless >= 0); row++) {
+            if (columns.key.get(row) != History.NONE) {
+                hasKeys = true;
+            } else if (keyless < 0 && Functions.ON_ONE_KEY.contains(names.get(columns.f.get(row)))) {
+                keyless = row;
+            }
+        }
+        if (hasKeys && keyless >= 0) {
+            misfit(keyless, "other operations have a key, so this one needs one too");
+        }
+    }
+
+    private void misfit(int row, String problem) {
+        to.misfit(new BadInput(columns.invoked.get(row) + (long) columns.invokedLineShift.get(row), problem));
+    }
+}

@@ -1,0 +1,5 @@
+/** Guesses the rules of {@code --field} that a file lacks; start at {@code GuessingReader}. Not API. */
+@NullMarked
+package dev.minos.history.internal.guess;
+
+import org.jspecify.annotations.NullMarked;
