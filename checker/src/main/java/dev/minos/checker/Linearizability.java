@@ -1,6 +1,5 @@
 package dev.minos.checker;
 
-import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.InvariantCheck;
 import dev.minos.checker.internal.dispatch.KnossosCheck;
@@ -10,6 +9,7 @@ import dev.minos.checker.internal.dispatch.Verdicts;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.Doubts;
 import dev.minos.checker.internal.model.InvariantModel;
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

@@ -1,9 +1,9 @@
 package dev.minos.history;
 
-import dev.minos.history.internal.guess.GuessingReader;
 import com.fasterxml.jackson.core.json.PackageVersion;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.history.internal.write.EdnWriter;
 import dev.minos.history.internal.write.JsonlWriter;
 import java.io.BufferedWriter;

@@ -1,10 +1,10 @@
 package dev.minos.history;
 
-import java.util.Collections;
-import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.Originals.Part;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

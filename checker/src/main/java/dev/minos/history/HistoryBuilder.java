@@ -1,7 +1,7 @@
 package dev.minos.history;
 
-import dev.minos.history.internal.convention.Conventions;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.convention.Conventions;
 import org.jspecify.annotations.Nullable;
 
 /**

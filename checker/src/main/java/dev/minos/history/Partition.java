@@ -1,7 +1,7 @@
 package dev.minos.history;
 
-import java.util.function.IntUnaryOperator;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 
 /** The operations of a history by key; operations without a key are a part of their own. Immutable. */
 public final class Partition {

@@ -167,8 +167,11 @@ public final class Recorder implements AutoCloseable {
                 (to, operation) -> to.version(version)
                         .ok(operation.process, Functions.repeatsArgument(operation.f) && !differed ? null : result),
                 operation -> {
-                    tell(differed ? RecordedEvent.Type.DIFFERED : RecordedEvent.Type.OK, operation, differed ? null : result);
- Object value = Functions.repeatsArgument(operation.f) && !differed ? operation.argument : result;
+                    tell(
+                            differed ? RecordedEvent.Type.DIFFERED : RecordedEvent.Type.OK,
+                            operation,
+                            differed ? null : result);
+                    Object value = Functions.repeatsArgument(operation.f) && !differed ? operation.argument : result;
                     if (value != null || operation.f.equals(Operation.READ)) {
                         encoder.field("value", value);
                     }

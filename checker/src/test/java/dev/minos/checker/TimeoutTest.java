@@ -9,6 +9,7 @@ import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.dispatch.ModelCheck;
 import dev.minos.checker.internal.dispatch.PartCheck;
 import dev.minos.checker.internal.model.InvariantModel;
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.txn.Bank;
 import dev.minos.checker.txn.Isolation;
 import dev.minos.checker.txn.IsolationLevel;
@@ -51,7 +52,7 @@ class TimeoutTest {
         if (!Models.register(model)) {
             PartCheck.Decider begun = model instanceof InvariantModel<?> weaker
                     ? InvariantCheck.of(weaker.invariant(), history, options)
-                    : new ModelCheck<>(history, history.byKey(), model, Engine.AUTO);
+                    : new ModelCheck<>(history, history.byKey(), model, new ModelInput(model, history), Engine.AUTO);
             SearchBudget over = SearchBudget.until(() -> 1, 0, Long.MAX_VALUE);
             assertThrows(SearchBudget.Exceeded.class, () -> begun.decide(0, over, KeyDecider.Effort.ALL));
         }

@@ -264,7 +264,6 @@ class JsonlTest {
                 "{\"process\":1.5,\"type\":\"invoke\",\"f\":\"read\"}   | expected a field \"process\"",
                 "{\"process\":\"2\",\"type\":\"invoke\",\"f\":\"read\"} | process must be a number",
                 "{\"process\":-1,\"type\":\"invoke\",\"f\":\"read\"}    | expected \"process\" between 0",
-                "{\"process\":1,\"type\":\"invoke\",\"f\":\"cas\",\"value\":\"a\"} | [expected, new]",
                 "{\"process\":1,\"type\":\"invoke\",\"f\":\"read\",\"time\":\"soon\"} | whole number",
                 "{\"process\":1,\"type\":\"ok\",\"f\":\"read\"}         | no open invocation",
                 "{\"process\":9,\"type\":\"invoke\",\"f\":\"read\"}     | a second invocation by process 9",
@@ -283,6 +282,19 @@ class JsonlTest {
         assertEquals(4, e.line());
         assertTrue(message.startsWith(e.file() + ":4: "), message);
         assertTrue(message.contains(expected), message);
+    }
+
+    @Test
+    void aCasWithoutAPairIsRefusedOnlyForTheBuiltInModels() throws IOException {
+        String text = """
+            {"process":8,"type":"invoke","f":"read"}
+            {"process":1,"type":"invoke","f":"cas","value":"a"}
+            """;
+        HistoryFormatException e = assertThrows(HistoryFormatException.class, () -> read(text));
+        assertEquals(2, e.line());
+        assertTrue(e.problem().contains("[expected, new]"), e.problem());
+        History history = Histories.readForOwnModel(Path.of(e.file()), ReadOptions.detect(), List.of());
+        assertEquals("a", history.recorded(1).argument());
     }
 
     private History read(String text) throws IOException {

@@ -93,7 +93,7 @@ class CheckSpellingProperties {
             `# run 1;verb,data,t0,t1;put,a,1,2;get,a,3,4` | --field f=verb,value=data,start=t0,end=t1 | ^0
             {'process':1,'type':'invoke','f':'cas','value':[null,2]};{'process':1,'type':'ret','st':'mismatch'} | --field outcome=st | ^1
             {'id':0,'process':1,'type':'invoke','f':'write','value':1};{'id':1,'process':1,'type':'invoke','f':'read'};{'id':1,'process':1,'type':'ok','f':'read','value':1} | -- | ^65.*add --field process=id
-            f,value,start,end;put,a,1,2;get,a,5,6 & start,end,f,value;3,4,put,b | -- | ^0.*With --join the history is invalid
+            f,value,start,end;put,a,1,2;get,a,5,6 & start,end,f,value;3,4,put,b | -- | ^2.*With --join the history is invalid
             f,value,start,end;put,a,1,2;get,a,5,6 & start,end,f,value;3,4,put,b | --join | ^1
             f,value,start,end;put,a,1,2 & f,value,start,end;get,a,4,3 | --join | ^65.*part1:2
             f,value,start_ms,end_ms;put,a,1,2 & f,value,start,end;get,a,3,4 | --join | ^65.*another unit
@@ -115,10 +115,10 @@ class CheckSpellingProperties {
             f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,false, | --field absent=found:false | ^0.*warning.*whether a delete found
             f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,true,;del,,7,8,true, | --field absent=found:false | ^0.*warning.*whether a delete found
             f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,,;del,,7,8,false,timeout | --field absent=found:false | ^0(?!.*warning)
-            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4} | --model bank | ^0.*warning.*returned false
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0.*warning.*returned false
             {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[],'start':3,'end':4} | --model bank | ^[^01].*no read returned an account
-            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':true,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4} | --model bank | ^0(?!.*ignores)
-            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4} | --model bank | ^0(?!.*ignores)
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':true,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0(?!.*ignores)
+            {'f':'transfer','value':{'from':0,'to':1,'amount':1},'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0(?!.*ignores)
             f,value,output,start,end;put,a,,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0.*warning.*ignores the result
             f,value,output,start,end;put,a,a,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0(?!.*warning)
             thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 & thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 | --json | ^0.*need --join

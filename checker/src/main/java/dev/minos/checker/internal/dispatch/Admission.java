@@ -1,15 +1,15 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.history.Outcome;
-import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.SetModel;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.history.Partition;
 import dev.minos.history.Values;
 import java.util.Collection;
@@ -18,7 +18,8 @@ import java.util.Collection;
 final class Admission {
     private Admission() {}
 
-    static <S> void refuseUnknown(Model<S> model, History history, ModelInput input, Partition partition, long deadlineNanos) {
+    static <S> void refuseUnknown(
+            Model<S> model, History history, ModelInput input, Partition partition, long deadlineNanos) {
         boolean appends = ConfiguredModel.of(model).base() instanceof AppendModel;
         boolean isSet = ConfiguredModel.of(model).base() instanceof SetModel;
         for (int part = 0; appends && part < partition.size(); part++) {

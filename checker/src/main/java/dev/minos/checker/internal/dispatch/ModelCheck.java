@@ -1,6 +1,5 @@
 package dev.minos.checker.internal.dispatch;
 
-import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Finding;
@@ -20,6 +19,7 @@ import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.CounterModel;
 import dev.minos.checker.internal.model.Drains;
+import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.monitor.Monitors;
@@ -38,7 +38,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a model given by steps. One thread. */
-public record ModelCheck<S>(History history, Partition partition, Model<S> model, ModelInput input, Engine engine) implements PartCheck.Decider {
+public record ModelCheck<S>(History history, Partition partition, Model<S> model, ModelInput input, Engine engine)
+        implements PartCheck.Decider {
     private static final String ENGINE = "search";
     private static final String MONITOR = "monitor";
     private static final long STEPS = 200_000;
@@ -67,7 +68,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                 history,
                 partition,
                 run,
-                () -> new ModelCheck<>(history, partition, model, input, run.options().engine()));
+                () -> new ModelCheck<>(
+                        history, partition, model, input, run.options().engine()));
     }
 
     static void refuseUnnumberedClients(History history) {

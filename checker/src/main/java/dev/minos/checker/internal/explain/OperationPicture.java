@@ -9,6 +9,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -122,7 +123,7 @@ public final class OperationPicture {
                 "read" + (operation.argument() == null ? "" : " " + value(operation.argument()))
                         + (operation.outcome() == Outcome.OK ? " -> " + value(operation.result()) : "");
             case Operation.CAS ->
-                "cas " + value(operation.expected()) + " to " + value(operation.argument()) + refusal(operation);
+                "cas " + value(operation.expected()) + " to " + value(operation.argument()) + answer(operation);
             case "txn" -> {
                 Object result = operation.result();
                 yield isSteps(result)
@@ -176,9 +177,13 @@ public final class OperationPicture {
                 .collect(Collectors.joining(" ", from == 0 ? "[" : "[... ", "]"));
     }
 
-    private static String refusal(Operation operation) {
+    private static String answer(Operation operation) {
         if (!operation.refused()) {
-            return "";
+            Object result = operation.result();
+            boolean saysOk = result == null
+                    || result.equals(true)
+                    || result.equals(Arrays.asList(operation.expected(), operation.argument()));
+            return saysOk ? "" : " -> " + value(result);
         }
         return operation.actualKnown() ? ", mismatch: it was " + value(operation.actual()) : ", mismatch";
     }

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class EquivalentOps {
     /** All that an anonymous model may look at. */
     private record Deed(
-            String f, @Nullable Object key, @Nullable Object argument,
+            String f,
+            @Nullable Object key,
+            @Nullable Object argument,
             @Nullable Object expected,
             Outcome outcome,
             @Nullable Object result,
@@ -19,7 +21,9 @@ final class EquivalentOps {
             @Nullable Object actual) {
         static Deed of(Model<?> model, Operation o) {
             return new Deed(
-                    o.f(), o.key(), o.argument(),
+                    o.f(),
+                    o.key(),
+                    o.argument(),
                     o.expected(),
                     o.outcome(),
                     CounterModel.namesRequest(o) && model.name().equals("counter") ? null : o.result(),

@@ -1,10 +1,10 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.history.internal.convention.Functions;
 import dev.minos.checker.Model;
 import dev.minos.checker.NilRead;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.convention.Functions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -62,8 +62,8 @@ public final class Doubts {
                     && (history.refused(op) || history.error(op) == null)
                     && input.get(op).outcome() == Outcome.FAIL
                     && !model.constrains(input.get(op))) {
-                warnings.add("the model " + model.name() + " does not get failed operations, such as " + name(history, op)
-                        + "; override constrains to check what they saw");
+                warnings.add("the model " + model.name() + " does not get failed operations, such as "
+                        + name(history, op) + "; override constrains to check what they saw");
                 return;
             }
         }

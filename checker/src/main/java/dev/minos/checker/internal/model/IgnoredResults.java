@@ -1,6 +1,5 @@
 package dev.minos.checker.internal.model;
 
-import java.util.HashSet;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
@@ -9,6 +8,7 @@ import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -140,6 +140,8 @@ public final class IgnoredResults {
                         : ", which differs from the value of its invocation; ")
                 + (update.f().equals(Operation.CAS)
                         ? "record a cas that changed nothing with the result false"
-                        : update.f().equals("acquire") ? "record an attempt that did not get the lock with the result false" : "to check such results, use --model CLASS (docs/guides/write-a-model.md)");
+                        : update.f().equals("acquire")
+                                ? "record an attempt that did not get the lock with the result false"
+                                : "to check such results, use --model CLASS (docs/guides/write-a-model.md)");
     }
 }

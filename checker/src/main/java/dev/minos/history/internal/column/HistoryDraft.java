@@ -1,15 +1,15 @@
 package dev.minos.history.internal.column;
 
-import java.util.Set;
-import java.util.EnumSet;
-import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ public final class HistoryDraft {
         OUTPUTS,
         /** The outputs are in a column "result", which may as well say whether an operation succeeded. */
         RESULT_COLUMN,
-        /** {@code --field} says that a read with a null output found nothing. */
+        /** A read without a result found nothing, whatever its value: {@code --field} or a {@code [key nil]} says so. */
         EMPTY_READS
     }
 
@@ -164,7 +164,8 @@ public final class HistoryDraft {
 
     /** Whether the value is that of the operation's invocation. */
     public boolean repeats(int row, Object value) {
-        return columns.expected.get(row) == History.NONE ? values.holds(columns.argument.get(row), value)
+        return columns.expected.get(row) == History.NONE
+                ? values.holds(columns.argument.get(row), value)
                 : value instanceof List<?> pair
                         && pair.size() == 2
                         && values.holds(columns.expected.get(row), pair.get(0))

@@ -25,8 +25,8 @@ public final class Conventions {
         columns = to.columns;
     }
 
-    /** Gives every function its standard name. Call it before {@link #interpret}, if at all. */
-    public void rename() {
+    /** Gives every function its standard name, and tells whether any had another. Call it before {@link #interpret}, if at all. */
+    public boolean rename() {
         List<String> names = to.functions.all();
         short[] ids = new short[names.size()];
         boolean renames = false;
@@ -44,6 +44,7 @@ public final class Conventions {
                 }
             }
         }
+        return renames;
     }
 
     /** The value of an event without a key may hold that key. */
@@ -89,8 +90,9 @@ public final class Conventions {
         if (!(to.values.get(columns.argument.get(row)) instanceof List<?> pair) || pair.size() != 2) {
             misfit(
                     row,
-                    "a cas needs [expected, new]"
-                            + (to.traits.contains(Trait.ROWS) ? ", or a column \"expected\"" : " as its value"));
+                    to.traits.contains(Trait.ROWS)
+                            ? "a cas needs [expected, new], or a column \"expected\""
+                            : "a cas needs the list [expected, new] as its value");
             return;
         }
         if (columns.result.get(row) == columns.argument.get(row)) {
@@ -125,7 +127,8 @@ public final class Conventions {
             }
         }
         if (hasKeys && keyless >= 0) {
-            misfit(keyless, "other operations have a key, so this one needs one too");
+            String others = to.traits.contains(Trait.ROWS) ? "other rows" : "other operations";
+            misfit(keyless, others + " have a key, so this one needs one too");
         }
     }
 

@@ -1,18 +1,13 @@
 package dev.minos.history.internal.convention;
 
 import dev.minos.history.History;
-import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
-import dev.minos.history.internal.column.Columns;
-import dev.minos.history.internal.column.HistoryDraft;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** The functions of the built-in models, and their other spellings. */
 public final class Functions {
@@ -25,7 +20,8 @@ public final class Functions {
     public static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue", "drain");
 
     /** The functions of a register. */
-    public static final Set<String> ON_ONE_KEY = Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
+    public static final Set<String> ON_ONE_KEY =
+            Set.of(Operation.READ, Operation.WRITE, Operation.DELETE, Operation.CAS);
 
     private Functions() {}
 

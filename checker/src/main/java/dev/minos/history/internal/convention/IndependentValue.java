@@ -8,7 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code [key value]} of Jepsen's independent workloads. Only a vector or list is one; a set has no order. */
-public record IndependentValue(@Nullable Object key, @Nullable Object value) {
+public record IndependentValue(
+        @Nullable Object key, @Nullable Object value) {
     /** Null if the value has another shape. A cas may also be flat: {@code [key old new]}. */
     public static @Nullable IndependentValue of(String f, @Nullable Object value) {
         if (value instanceof List<?> list && list.size() == 2) {

@@ -48,7 +48,7 @@ final class RowResults {
         for (int row = 0; row < columns.size && !onlyCas; row++) {
             if (columns.result.get(row) != Values.NULL) {
                 boolean failed = "false".equalsIgnoreCase(String.valueOf(to.values.get(columns.resultOf(row))));
-                columns.hasIgnoredFields |= failed;
+
                 columns.reinterpret(Part.OUTCOME, row, (failed ? Outcome.FAIL : Outcome.OK).ordinal());
                 columns.reinterpret(Part.RESULT, row, Values.NULL);
             }
@@ -62,11 +62,13 @@ final class RowResults {
         for (int row = 0; row < columns.size; row++) {
             if (columns.f.get(row) == f && isOk(row)) {
                 hasOutputs |= columns.result.get(row) != Values.NULL;
-                withValueOnly += columns.result.get(row) == Values.NULL && columns.argument.get(row) != Values.NULL ? 1 : 0;
+                withValueOnly +=
+                        columns.result.get(row) == Values.NULL && columns.argument.get(row) != Values.NULL ? 1 : 0;
             }
         }
         if (hasOutputs && withValueOnly > 0 && !to.traits.contains(Trait.EMPTY_READS)) {
-            to.note("rows of " + name + " with a value and no output found nothing, since others have one: " + withValueOnly);
+            to.note("rows of " + name + " with a value and no output found nothing, since others have one: "
+                    + withValueOnly);
         }
         for (int row = 0; row < columns.size && !hasOutputs; row++) {
             if (columns.f.get(row) == f) {

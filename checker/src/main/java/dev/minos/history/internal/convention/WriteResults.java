@@ -1,16 +1,14 @@
 package dev.minos.history.internal.convention;
 
-import org.jspecify.annotations.Nullable;
-import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
-import dev.minos.history.internal.column.IntColumn;
+import dev.minos.history.internal.column.Originals.Part;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes Jepsen's conventions for the completions of writes, which only a whole file of events shows. If every write
@@ -20,7 +18,7 @@ import java.util.stream.IntStream;
 final class WriteResults {
     private final HistoryDraft to;
     private final Columns columns;
-    
+
     WriteResults(HistoryDraft to) {
         this.to = to;
         columns = to.columns;
@@ -88,7 +86,8 @@ final class WriteResults {
             columns.reinterpret(Part.RESULT, row, Values.NULL);
         }
         if (value(row) instanceof List<?> pair) {
-            columns.reinterpret(to.storesArgument(row) ? Part.ARGUMENT : Part.RESULT, row, to.values.intern(pair.get(1)));
+            columns.reinterpret(
+                    to.storesArgument(row) ? Part.ARGUMENT : Part.RESULT, row, to.values.intern(pair.get(1)));
             if (columns.f.get(row) == to.cas) {
                 columns.reinterpret(Part.EXPECTED, row, to.values.intern(pair.get(0)));
             } else if (pair.get(0) instanceof Long version) {

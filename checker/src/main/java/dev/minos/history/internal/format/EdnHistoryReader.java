@@ -126,5 +126,4 @@ public final class EdnHistoryReader {
             events.add(raw);
         }
     }
-
-    }
+}

@@ -1,12 +1,12 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.column.HistoryDraft.Trait;
-import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.EdnText;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions.Keys;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.internal.format.OutcomeRules.Completion;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.CsvTable;
@@ -315,7 +315,9 @@ public final class FieldMapping implements CsvTable.Mapping {
             boolean isResult = value instanceof Boolean && (has("new") || expected == null);
             event.put(
                     "value",
-                    invokes ? Arrays.asList(expected, replacement == null ? value : replacement) : isResult ? value : null);
+                    invokes
+                            ? Arrays.asList(expected, replacement == null ? value : replacement)
+                            : isResult ? value : null);
         } else if (value == null && replacement != null && invokes && !Functions.QUERIES.contains(f)) {
             event.put("value", replacement);
         }

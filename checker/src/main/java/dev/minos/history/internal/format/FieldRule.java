@@ -1,7 +1,7 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.rows.Header;
 import java.util.List;
 import java.util.Locale;

@@ -1,29 +1,28 @@
 package dev.minos.history.internal.format;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.ObjLongConsumer;
-import java.util.Map;
-import dev.minos.history.internal.column.HistoryDraft.Trait;
-import dev.minos.history.internal.convention.Conventions;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.convention.Conventions;
 import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file with the reader of its format and the rules of {@code --field}.
@@ -82,16 +81,21 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     /** Adds the meaning that the built-in models give to what the reader recorded; throws a {@link BadInput} if it has none. */
     private static void interpret(HistoryDraft draft, Naming naming, ReadOptions.Keys keys) {
         Conventions conventions = new Conventions(draft);
-        if (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) {
-            conventions.rename();
-        }
+        boolean isRenamed =
+                (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) && conventions.rename();
         conventions.interpret();
         if (keys != ReadOptions.Keys.INDEPENDENT && (naming == Naming.STANDARD || draft.traits.contains(Trait.ROWS))) {
             conventions.requireKeys();
         }
         if (naming != Naming.FOR_OWN_MODEL) {
             draft.refuseMisfit();
-        } else if (draft.traits.contains(Trait.RESULT_COLUMN)) {
+            draft.columns.hasIgnoredFields |= draft.traits.contains(Trait.RESULT_COLUMN);
+            return;
+        }
+        if (isRenamed) {
+            draft.note("the model gets each function's name as it is written, unless its step refuses that name");
+        }
+        if (draft.traits.contains(Trait.RESULT_COLUMN)) {
             draft.note("the column \"result\" is read as outputs; if it says whether an operation succeeded, use"
                     + " --field outcome=result");
         }

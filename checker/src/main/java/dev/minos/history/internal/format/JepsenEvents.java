@@ -1,13 +1,13 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.rows.IsoTime;
 import dev.minos.history.internal.rows.Timeline;
@@ -46,7 +46,7 @@ public final class JepsenEvents {
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
-    
+
     private final ReadOptions.Keys keys;
     private final @Nullable TimeUnit timeUnit;
     private final @Nullable KeyFields keyFields;
@@ -161,7 +161,7 @@ public final class JepsenEvents {
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
-        
+
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -313,7 +313,7 @@ public final class JepsenEvents {
                 .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
-            
+
         } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
             to.unknown(process, error);
         } else if (type.equals("info")) {

@@ -1,6 +1,5 @@
 package dev.minos.history.internal.format;
 
-import java.util.function.Consumer;
 import dev.minos.history.Format;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.column.HistoryDraft;
@@ -19,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,5 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.text.BadInput;
-import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
@@ -15,6 +12,9 @@ import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Names;
 import dev.minos.history.internal.column.ValueTable;
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.IndependentValue;
+import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +31,7 @@ public final class JsonlReader {
     private final LineSource<JsonLine> lines;
     private final JsonLine parsed = new JsonLine();
     private final HistoryDraft to = new HistoryDraft();
-    
+
     private final Columns columns = to.columns;
     private final Names types = new Names();
     private final short read = to.read;
@@ -72,7 +72,7 @@ public final class JsonlReader {
                 throw malformed(e);
             }
         }
-        
+
         Indexes.repair(to);
         if (keys == ReadOptions.Keys.INDEPENDENT) {
             to.note("--independent has no effect on this format, whose operations have a key field");
@@ -143,7 +143,7 @@ public final class JsonlReader {
             IndependentValue.refuse(f == read ? Operation.READ : Operation.CAS, line.object(JsonLine.VALUE));
         }
         if (f == to.cas && line.kind(JsonLine.VALUE) == JsonLine.PAIR) {
-expected = value(JsonLine.FIRST);
+            expected = value(JsonLine.FIRST);
             argument = value(JsonLine.SECOND);
         } else {
             argument = value(JsonLine.VALUE);

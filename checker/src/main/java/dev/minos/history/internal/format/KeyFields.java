@@ -1,15 +1,15 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
-import java.util.List;
-import dev.minos.history.internal.column.Originals.Part;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.Originals.Part;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.text.BadInput;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,8 @@ final class KeyFields {
     private boolean readsAWrite() {
         BitSet written = new BitSet();
         BitSet read = new BitSet();
-        List<String> names = to.functions.all().stream().map(Functions::standard).toList();
+        List<String> names =
+                to.functions.all().stream().map(Functions::standard).toList();
         for (int i = 0; i < to.columns.size; i++) {
             if (names.get(to.columns.f.get(i)).equals(Operation.READ)) {
                 read.set(to.columns.resultOf(i));

@@ -1,8 +1,8 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Decides how an operation ended, in the same way for a row and for an event. One thread, one file. */
 public final class OutcomeRules {
     /** The end of the refusal of unknown words. */
-    public static final String MEANINGS = "MEANING is ok, fail (definitely no effect), info (indeterminate), absent (the key"
-            + " was not found) or mismatch (a cas saw another value)";
+    public static final String MEANINGS =
+            "MEANING is ok, fail (definitely no effect), info (indeterminate), absent (the key"
+                    + " was not found) or mismatch (a cas saw another value)";
 
     /**
      * What a row or a completion event says about the end of its operation.

@@ -1,9 +1,9 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.rows.Header;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.text.BadInput;
 import java.util.HashMap;
@@ -48,7 +48,8 @@ public final class OutcomeWords {
         for (Row row : rows) {
             Header header = row.header();
             if (header.has(Column.RESULT)
-                    || (header.has(Column.OUTCOME) && !Header.plain(header.name(Column.OUTCOME)).equals("result"))) {
+                    || (header.has(Column.OUTCOME)
+                            && !Header.plain(header.name(Column.OUTCOME)).equals("result"))) {
                 return false;
             }
             String word = row.word(Column.OUTCOME);

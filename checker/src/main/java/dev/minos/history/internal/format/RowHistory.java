@@ -1,12 +1,12 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.convention.IndependentValue;
-import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.ProcessNumbers;
 import dev.minos.history.internal.rows.Row;
@@ -78,8 +78,8 @@ public final class RowHistory {
         output = OutcomeWords.areOutputs(rows) ? Column.OUTCOME : Column.RESULT;
         hasOutputs = rows.stream().anyMatch(row -> row.header().has(output));
         laneOfRow = new int[rows.size()];
-        boolean hasOnlyRegisters =
-                keys == ReadOptions.Keys.INDEPENDENT && ofClients().allMatch(row -> Functions.ON_ONE_KEY.contains(f(row)));
+        boolean hasOnlyRegisters = keys == ReadOptions.Keys.INDEPENDENT
+                && ofClients().allMatch(row -> Functions.ON_ONE_KEY.contains(f(row)));
         outputsRepeatKeys = ofClients().allMatch(row -> isKeyInValue(row) && !writesItsKey(row))
                 && (hasOnlyRegisters || ofClients().noneMatch(this::hasBareOutput));
     }
@@ -100,7 +100,8 @@ public final class RowHistory {
     }
 
     private boolean hasBareOutput(Row row) {
-        Object output = Functions.QUERIES.contains(f(row)) && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
+        Object output =
+                Functions.QUERIES.contains(f(row)) && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
         return output != null && withItsKey(row, output) == null;
     }
 
@@ -111,7 +112,7 @@ public final class RowHistory {
 
     private static boolean addsBracket(Row row) {
         String text = row.text(Column.VALUE);
-        return text != null && text.startsWith("[") && !row.word(Column.F).matches("read|get");
+        return text != null && text.startsWith("[") && !row.word(Column.F).matches("read|get|cas");
     }
 
     public static HistoryDraft of(Table table, Cells cells, ReadOptions reading) {
@@ -186,7 +187,8 @@ public final class RowHistory {
             to.invokeWhole(lane, name, key, !hasOutputs && Functions.QUERIES.contains(f) ? null : value);
         } else if (row.header().has(Column.EXPECTED)) {
             to.invokePair(lane, name, key, cell(row, Column.EXPECTED), value);
-        } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value) instanceof List<?> pair
+        } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value)
+                        instanceof List<?> pair
                 && pair.size() == 2) {
             to.invokePair(lane, name, key, pair.get(0), pair.get(1));
         } else {
@@ -230,7 +232,12 @@ public final class RowHistory {
             ambiguous.add(f);
         }
         IndependentValue pair = hasOutputs && outputsRepeatKeys ? withItsKey(row, result) : null;
-        result = pair == null ? result : pair.value();
+        if (pair != null) {
+            result = pair.value();
+            if (Functions.QUERIES.contains(f)) {
+                to.traits.add(Trait.EMPTY_READS);
+            }
+        }
         boolean readsEmptyText = Functions.QUERIES.contains(f) && "".equals(result == null ? value(row, f) : result);
         to.columns.hasIgnoredFields |= result instanceof Map || readsEmptyText;
         return result;
@@ -255,7 +262,8 @@ public final class RowHistory {
     }
 
     private boolean mayHaveFailed(Row row) {
-        return outcome(row) == Outcome.FAIL || (isOutput(row) && row.word(output).equals("false"));
+        return outcome(row) == Outcome.FAIL
+                || (isOutput(row) && row.word(output).equals("false"));
     }
 
     /** Whether the row has an output in the column of outcomes. */
@@ -308,7 +316,8 @@ public final class RowHistory {
 
     private @Nullable Object cell(Row row, Column column) {
         if (hasAppends && (column == Column.VALUE || column == output)) {
-            return CsvCells.spelled(row, column, hasBrackets);
+            boolean isText = hasBrackets && String.valueOf(row.get(column)).startsWith("[");
+            return CsvCells.spelled(row, column, isText);
         }
         Object cell = row.get(column);
         return cells == Cells.CSV && cell instanceof String ? CsvCells.value(row, column) : cell;

@@ -1,11 +1,11 @@
 package dev.minos.history.internal.guess;
 
-import dev.minos.history.internal.convention.Functions;
-import dev.minos.history.internal.format.OutcomeWords;
-import dev.minos.history.internal.format.JsonLine;
-import dev.minos.history.internal.format.JepsenEvents;
-import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.format.FieldRule;
+import dev.minos.history.internal.format.JepsenEvents;
+import dev.minos.history.internal.format.JsonLine;
+import dev.minos.history.internal.format.OutcomeWords;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.IsoTime;

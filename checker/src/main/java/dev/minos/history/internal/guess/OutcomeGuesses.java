@@ -1,12 +1,12 @@
 package dev.minos.history.internal.guess;
 
-import dev.minos.history.internal.format.FieldRule;
 import static dev.minos.history.internal.guess.FieldGuesses.MOST_WORDS;
 import static dev.minos.history.internal.guess.FieldGuesses.UPDATES;
 import static dev.minos.history.internal.guess.FieldGuesses.outcome;
 import static dev.minos.history.internal.guess.FieldGuesses.where;
 
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Header;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,8 +17,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +100,8 @@ public final class CsvTable {
         String sample = TextInput.sample(in);
         Layout layout = layout(sample);
         if (layout == null && mapping != null) {
-            layout = HeaderSearch.layout(sample.lines().limit(MOST_TITLE_LINES + 2).toList(), SEPARATORS);
+            layout = HeaderSearch.layout(
+                    sample.lines().limit(MOST_TITLE_LINES + 2).toList(), SEPARATORS);
         }
         if (layout == null) {
             throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");

@@ -18,12 +18,15 @@ final class HeaderSearch {
             boolean isAboveRow = true;
             for (int line = lines.size() - 1; line >= 0; line--) {
                 List<String> cells = Arrays.asList(lines.get(line).split(Pattern.quote(String.valueOf(separator)), -1));
-                long names = cells.stream().filter(cell -> cell.chars().anyMatch(Character::isLetter)).count();
+                long names = cells.stream()
+                        .filter(cell -> cell.chars().anyMatch(Character::isLetter))
+                        .count();
                 boolean isComment = lines.get(line).startsWith("#");
                 if (!isComment && cells.stream().anyMatch(NUMBER_OR_TIME.asMatchPredicate())) {
                     isAboveRow = true;
                 } else if (names > 0) {
-                    if (isAboveRow && (names > widest || (names == widest && separator == best.separator() && !isComment))) {
+                    if (isAboveRow
+                            && (names > widest || (names == widest && separator == best.separator() && !isComment))) {
                         best = new CsvTable.Layout(line, separator);
                         widest = names;
                     }

@@ -2,8 +2,8 @@ package dev.minos.history.internal.write;
 
 import dev.minos.history.Event;
 import dev.minos.history.History;
-import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.edn.Edn;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Arrays;

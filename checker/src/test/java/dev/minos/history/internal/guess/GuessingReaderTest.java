@@ -1,10 +1,10 @@
 package dev.minos.history.internal.guess;
 
-import dev.minos.history.internal.format.HistoryFile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.format.HistoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ class GuessingReaderTest {
     @Test
     void theReportKeepsTheGuessedRule(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("h"), TABLE);
-        HistoryFile.Report report =
-                new GuessingReader(new HistoryFile(file, ReadOptions.detect(), List.of())).read(HistoryFile.Naming.STANDARD, bytes -> {});
+        HistoryFile.Report report = new GuessingReader(new HistoryFile(file, ReadOptions.detect(), List.of()))
+                .read(HistoryFile.Naming.STANDARD, bytes -> {});
         assertEquals(List.of("f=what"), report.source().fields());
     }
 

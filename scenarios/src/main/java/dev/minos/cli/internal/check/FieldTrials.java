@@ -1,12 +1,12 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.checker.CheckOptions;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -25,7 +25,8 @@ final class FieldTrials {
 
     static List<JudgedMode> check(HistoryJudge judge, HistoryFile source, Format format, Duration limit)
             throws IOException {
-        History history = new GuessingReader(source).read(judge.naming(), bytes -> {}).history();
+        History history =
+                new GuessingReader(source).read(judge.naming(), bytes -> {}).history();
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
         HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
         return new ModelJudge(silent, source.file(), format, null).of(history).modes();

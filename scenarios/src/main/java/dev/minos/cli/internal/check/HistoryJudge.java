@@ -1,16 +1,15 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.cli.internal.model.ModelChoice;
 import dev.minos.history.Format;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;

@@ -1,6 +1,5 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.checker.Validity;
 import dev.minos.cli.internal.model.IgnoredFailures;
 import dev.minos.history.Event;
@@ -8,6 +7,7 @@ import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.scenario.internal.result.AnomalyText;
 import java.io.IOException;
 import java.time.Duration;
@@ -83,6 +83,8 @@ final class UnusedInput {
                     unused.add(guessed(rules));
                 }
             }
+            // A model of the user's own knows what its empty string means.
+            unused.removeIf(each -> each.kind() == Kind.EMPTY_STRING && judge.models().isOwn());
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.minos.cli.internal.model;
 
-import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -117,7 +117,8 @@ public final class IgnoredFailures {
             return List.of();
         }
         // The trial rewrites the history in the terms of the built-in models.
-        if (history.size() <= MAX_OPERATIONS && ConfiguredModel.of(options.model()).isBuiltIn()) {
+        if (history.size() <= MAX_OPERATIONS
+                && ConfiguredModel.of(options.model()).isBuiltIn()) {
             List<Operation> all = IntStream.range(0, history.size())
                     .mapToObj(history::operation)
                     .toList();
