@@ -8,17 +8,15 @@ import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.Sessions;
 import dev.minos.checker.measure.VersionBounds;
-import dev.minos.history.History;
 import dev.minos.scenario.internal.result.AnomalyText;
-import dev.minos.scenario.internal.result.SessionCoverage;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The measures of {@code minos check --measure} of one mode, as a person reads them (docs/design/measures.md). */
 record MeasuresText(PrintWriter out) {
-    void print(ModeConsistency measured, History history) {
+    void print(ModeConsistency measured) {
         ReadStaleness reads = measured.staleness();
         line("stale reads", staleness(reads), null);
         line("delta", relaxation(measured.delta()), measured.delta().evidence());
@@ -28,10 +26,10 @@ record MeasuresText(PrintWriter out) {
                 "sequential",
                 sequential(measured.sequential()),
                 measured.sequential().evidence());
-        Set<Sessions.Guarantee> tested = SessionCoverage.tested(history, measured.mode());
+
         for (Sessions.Tally tally : measured.sessions().guarantees()) {
             String broken = tally.operations() == 0
-                    ? tested.contains(tally.guarantee()) ? "no violation seen" : "not tested"
+                    ? tally.tested() ? "no violation seen" : "not tested"
                     : "violated by " + CheckText.count(tally.operations(), "operation") + " in "
                             + CheckText.count(tally.sessions(), "session");
             line(tally.guarantee().words(), broken, tally.evidence());
@@ -40,6 +38,24 @@ record MeasuresText(PrintWriter out) {
         line("writes never seen", number(losses.lost()), losses.lostEvidence());
         line("deleted, yet seen", number(losses.resurrected()), losses.resurrectedEvidence());
         line("failed, yet seen", number(losses.failedButSeen()), losses.failedEvidence());
+    }
+
+    /** The indexes of the operations that the measures name. */
+    static Stream<Integer> cited(@Nullable ModeConsistency measured) {
+        if (measured == null) {
+            return Stream.empty();
+        }
+        Losses losses = measured.losses();
+        Stream<@Nullable Evidence> others = Stream.of(
+                measured.delta().evidence(),
+                measured.gamma().evidence(),
+                measured.versions().evidence(),
+                measured.sequential().evidence(),
+                losses.lostEvidence(),
+                losses.resurrectedEvidence(),
+                losses.failedEvidence());
+        return Stream.concat(others, measured.sessions().guarantees().stream().map(Sessions.Tally::evidence))
+                .flatMap(evidence -> evidence == null ? Stream.empty() : evidence.operations().stream());
     }
 
     private void line(String name, String value, @Nullable Evidence evidence) {

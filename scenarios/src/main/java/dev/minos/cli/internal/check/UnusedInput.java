@@ -84,7 +84,8 @@ final class UnusedInput {
                 }
             }
             // A model of the user's own knows what its empty string means.
-            unused.removeIf(each -> each.kind() == Kind.EMPTY_STRING && judge.models().isOwn());
+            unused.removeIf(
+                    each -> each.kind() == Kind.EMPTY_STRING && judge.models().isOwn());
         }
     }
 
