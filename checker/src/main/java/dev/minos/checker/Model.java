@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * values with {@code equals} and {@code hashCode}; the methods must be pure and may be called from several threads.
  * For a step with several next states, implement {@link NondeterministicModel}.
  *
- * <p>A model of your own gets each operation {@linkplain dev.minos.history.History#recorded as it was recorded}. If
- * {@link #step} refuses a name such as {@code get} or {@code Put}, it gets the standard one that the history has for it.
+ * <p>A model of your own gets each operation {@linkplain dev.minos.history.History#recorded as it was recorded}. In
+ * place of a name such as {@code get}, it gets that of {@link dev.minos.history.History#f} if its class spells only the latter,
+ * or if {@link #step} refuses the former.
  *
  * @param <S> the state of one key
  */

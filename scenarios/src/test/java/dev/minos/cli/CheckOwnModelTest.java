@@ -111,6 +111,25 @@ class CheckOwnModelTest {
         }
     }
 
+    /** It takes every function but one for a read, so it cannot refuse a name. */
+    static final class Trusting implements Model<Object> {
+        @Override
+        public String name() {
+            return "trusting";
+        }
+
+        @Override
+        public Object initial() {
+            return 5_000_000_000L;
+        }
+
+        @Override
+        public @Nullable Object step(Object state, Operation op) {
+            boolean fits = op.result() == null ? state.equals(initial()) : state.equals(op.result());
+            return op.f().equals(Operation.WRITE) ? op.argument() : fits ? state : null;
+        }
+    }
+
     /** The rows follow one another; each has the cells f, key, value and the one that {@code column} names. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -127,6 +146,8 @@ class CheckOwnModelTest {
             ByKey     | output | put,a,1,;clear,,,;get,a,,1                  | ^64.*clear.*has no key.*perKey
             Released  | output | Put,a,1,;cas,a,[3 2],false;GET,a,,1         | ^0
             Released  | output | Put,a,1,;cas,a,[1 2],false                  | ^1
+            Trusting  | output | put,a,1,;get,a,,1                           | ^0
+            Trusting  | output | put,a,1,;get,a,,                            | ^1
             kv        | result | put,a,1,true;put,a,2,false;get,a,1,true     | ^0
             kv        | result | put,a,1,;cas,a,[1 2],false;get,a,1,         | ^1
             kv        | result | put,a,1,200;get,a,1,200                     | ^65

@@ -25,8 +25,8 @@ public final class Conventions {
         columns = to.columns;
     }
 
-    /** Gives every function its standard name, and tells whether any had another. Call it before {@link #interpret}, if at all. */
-    public boolean rename() {
+    /** Gives every function its standard name. Call it before {@link #interpret}, if at all. */
+    public void rename() {
         List<String> names = to.functions.all();
         short[] ids = new short[names.size()];
         boolean renames = false;
@@ -44,7 +44,6 @@ public final class Conventions {
                 }
             }
         }
-        return renames;
     }
 
     /** The value of an event without a key may hold that key. */

@@ -103,8 +103,9 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     /** Adds the meaning that the built-in models give to what the reader recorded; throws a {@link BadInput} if it has none. */
     private static void interpret(HistoryDraft draft, Naming naming, ReadOptions.Keys keys) {
         Conventions conventions = new Conventions(draft);
-        boolean isRenamed =
-                (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) && conventions.rename();
+        if (naming != Naming.AS_WRITTEN || draft.traits.contains(Trait.ANY_SPELLING)) {
+            conventions.rename();
+        }
         conventions.interpret();
         if (keys != ReadOptions.Keys.INDEPENDENT && (naming == Naming.STANDARD || draft.traits.contains(Trait.ROWS))) {
             conventions.requireKeys();
@@ -112,12 +113,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         if (naming != Naming.FOR_OWN_MODEL) {
             draft.refuseMisfit();
             draft.columns.hasIgnoredFields |= draft.traits.contains(Trait.RESULT_COLUMN);
-            return;
-        }
-        if (isRenamed) {
-            draft.note("the model gets each function's name as it is written, unless its step refuses that name");
-        }
-        if (draft.traits.contains(Trait.RESULT_COLUMN)) {
+        } else if (draft.traits.contains(Trait.RESULT_COLUMN)) {
             draft.note("the column \"result\" is read as outputs; if it says whether an operation succeeded, use"
                     + " --field outcome=result");
         }
