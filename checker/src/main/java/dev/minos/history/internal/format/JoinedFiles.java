@@ -5,6 +5,7 @@ import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Sources;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.CsvTable;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +88,7 @@ final class JoinedFiles {
         }
     }
 
-    HistoryDraft read() throws IOException {
+    HistoryDraft read(Consumer<HistoryDraft> interpret) throws IOException {
         for (HistoryFile part : source.parts()) {
             try {
                 new Part(part).read();
@@ -95,7 +97,9 @@ final class JoinedFiles {
             }
         }
         try {
-            return build();
+            HistoryDraft draft = build();
+            interpret.accept(draft);
+            return draft;
         } catch (BadInput e) {
             throw sources.refusal(source.file().toString(), e.line(), String.valueOf(e.getMessage()));
         }

@@ -5,6 +5,7 @@ import dev.minos.history.Format;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -23,7 +24,7 @@ final class FieldTrials {
 
     static List<JudgedMode> check(HistoryJudge judge, HistoryFile source, Format format, Duration limit)
             throws IOException {
-        HistoryFile.Report report = source.read(HistoryFile.Naming.STANDARD, bytes -> {});
+        HistoryFile.Report report = new GuessingReader(source).read(judge.naming(), bytes -> {});
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
         HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
         JoinedOrder order = JoinedOrder.of(silent, report, format);

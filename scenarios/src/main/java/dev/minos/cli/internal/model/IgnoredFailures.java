@@ -6,6 +6,7 @@ import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -115,7 +116,9 @@ public final class IgnoredFailures {
         if (suspects.length == 0 || Models.invariant(options.model())) {
             return List.of();
         }
-        if (history.size() <= MAX_OPERATIONS) {
+        // The trial rewrites the history in the terms of the built-in models.
+        if (history.size() <= MAX_OPERATIONS
+                && ConfiguredModel.of(options.model()).isBuiltIn()) {
             List<Operation> all = IntStream.range(0, history.size())
                     .mapToObj(history::operation)
                     .toList();
