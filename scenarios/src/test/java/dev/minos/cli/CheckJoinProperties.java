@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.Model;
 import dev.minos.history.History;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.format.HistoryFile;
 import java.io.IOException;
@@ -19,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +45,32 @@ class CheckJoinProperties {
         @Override
         public String toString() {
             return "<%d %s %s %s %s %d>".formatted(process, type, f, key, value, time);
+        }
+    }
+
+    /** A map in which a write removes all other keys. */
+    public static final class LastKey implements Model<Map<Object, Object>> {
+        @Override
+        public String name() {
+            return "last-key";
+        }
+
+        @Override
+        public Map<Object, Object> initial() {
+            return Map.of();
+        }
+
+        @Override
+        public boolean perKey() {
+            return false;
+        }
+
+        @Override
+        public @Nullable Map<Object, Object> step(Map<Object, Object> state, Operation op) {
+            if (op.f().equals("write")) {
+                return Map.of(Objects.requireNonNull(op.key()), Objects.requireNonNull(op.argument()));
+            }
+            return op.outcome() == Outcome.INFO || Objects.equals(state.get(op.key()), op.result()) ? state : null;
         }
     }
 
@@ -134,6 +165,16 @@ class CheckJoinProperties {
     }
 
     @Test
+    void aModelOfOneObjectGetsNoOrderBetweenClients() throws IOException {
+        String missesItsWrite = "<1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x nil 5>";
+        String other = "<2 invoke read y nil 5><2 ok read y nil 5><2 invoke write y b 5><2 ok write y b 5>";
+        for (String files : List.of(missesItsWrite + " & " + other, other + " & " + missesItsWrite)) {
+            assertFinds("^1", check(files, "--join"));
+            assertFinds("^0", check(files, "--join", "--model", LastKey.class.getName()));
+        }
+    }
+
+    @Test
     void sortingOneFileKeepsTheOrderOfEachProcess() throws IOException {
         String file = "<1 invoke write x a 1><1 ok write x a 5><1 invoke read x nil 5><1 ok read x nil 5>";
         assertFinds("^1", check(file, "--field", "order=time"));
@@ -141,8 +182,8 @@ class CheckJoinProperties {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            <1 invoke write x a 1><1 ok write x a 2> & refused;<2 invoke read x nil 3><2 ok read x nil 4> | ^65.*c1.txt:1: unrecognized
-            refused;<2 invoke read x nil 3><2 ok read x nil 4> & <1 invoke write x a 1><1 ok write x a 2> | ^65.*c0.txt:1: unrecognized
+            <1 invoke write x a 1><1 ok write x a 2> & refused;<2 invoke read x nil 3><2 ok read x nil 4> | ^65.*c1.txt:1: the file starts with 'refused'
+            refused;<2 invoke read x nil 3><2 ok read x nil 4> & <1 invoke write x a 1><1 ok write x a 2> | ^65.*c0.txt:1: the file starts with 'refused'
             f,key,value,start,end;put,x,a,1,2; & get,x,,3,4; | ^65.*c1.txt:1: expected a header
             f,key,value,start,end;put,x,a,1,2; & get,x,,3,4;f,key,value,start,end;get,x,a,5,6; | ^65.*c1.txt:1: .*above the header
             f,key,value,start,end;put,x,a,1,2; & started;f,key,value,start,end;get,x,,3,4; | ^1
@@ -211,6 +252,28 @@ class CheckJoinProperties {
             """)
     void everyFormatMayEndInATornLine(String files, String pattern) throws IOException {
         assertFinds(pattern, check(files, "--join"));
+    }
+
+    /** The last line is an update that the other client reads. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            <1 invoke read x bc 80><1 ok read x bc 90> & <2 invoke write x a 10><2 ok write x a 20> | {'process':2,'type':'invoke','f':'write','key':'x','value':'bc','time':30}
+            <1 invoke read x bc 80><1 ok read x bc 90> & <2 invoke write x bc 10> | {'time': 20, 'value': 'bc', 'key': 'x', 'f': 'write', 'type': 'ok', 'process': 2}
+            <1 invoke read x bc 80><1 ok read x bc 90> & <2 invoke write x a 10><2 ok write x a 20> | {'time': 30, 'value': 'bc', 'f': 'write', 'type': 'invoke', 'process': 2, 'key': 'x'}
+            client,op,key,val,call_ms,return_ms,status;c1,get,x,'b,c',80,90,ok; & client,op,key,val,call_ms,return_ms,status;c2,put,x,a,10,20,ok; | c2,put,x,'b,c',30,40,success
+            f,value,expected,start,end;get,2,,80,90; & f,value,expected,start,end;put,1,,10,20; | cas,2,1,30,40
+            f,value,start,end;get,2,2026-01-01T00:00:08Z,2026-01-01T00:00:09Z; & f,value,start,end; | put,2,2026-01-01T00:00:03Z,2026-01-01T00:00:04Z
+            {'f':'get','key':'x','value':22,'start':8,'end':9}; & {'f':'put','key':'x','value':1,'start':1,'end':2}; | {'start':3,'end':4,'f':'put','value':22,'key':'x'}
+            {:process 1 :type :invoke :f :read :time 8};{:process 1 :type :ok :f :read :value 22 :time 9}; & {:process 2 :type :invoke :f :write :value 1 :time 1};{:process 2 :type :ok :f :write :value 1 :time 2}; | {:process 2, :type :invoke, :f :cas, :value [1 22], :time 3}
+            """)
+    void aCorrectHistoryIsNeitherRefusedNorViolatedWhereverItIsTorn(String files, String last) throws IOException {
+        assertFinds("^0", check(files + last, "--join"));
+        for (int end = 1; end < last.length(); end++) {
+            String output = check(files + last.substring(0, end), "--join");
+            // A row with an empty end time is complete, and indeterminate.
+            String expected = last.charAt(end - 1) == ',' ? "(?s)0 .*|2 .* is torn.*" : "(?s)[02] .* is torn.*";
+            assertTrue(output.matches(expected), last.substring(0, end) + "\n" + output);
+        }
     }
 
     @ParameterizedTest

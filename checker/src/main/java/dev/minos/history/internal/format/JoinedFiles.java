@@ -146,14 +146,17 @@ final class JoinedFiles {
         }
 
         private void requireFormat() throws IOException {
-            FormatDetection content = HistoryFile.detect(part.file());
-            if (syntax(List.of(part)) != format || !HistoryFile.hasNamedFields(format)) {
-                throw new BadInput(
-                        1,
-                        content.format() == null
-                                ? content.problem()
-                                : "--join needs files of one format: CSV, JSON or EDN");
+            if (syntax(List.of(part)) == format && HistoryFile.hasNamedFields(format)) {
+                return;
             }
+            String first =
+                    BadInput.brief(sample(part).strip().lines().findFirst().orElse(""));
+            throw new BadInput(
+                    1,
+                    HistoryFile.detect(part.file()).format() == null
+                            ? "the file starts with '" + first
+                                    + "', which is no operation; remove such lines, or the file"
+                            : "--join needs files of one format: CSV, JSON or EDN");
         }
 
         private byte[] bytes() throws IOException {
