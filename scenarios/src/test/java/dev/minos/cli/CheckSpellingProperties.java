@@ -90,6 +90,8 @@ class CheckSpellingProperties {
             f,value,t0,t1;put,a,11,12;get,a,15,16;get,a,17,18;get,a,soon,20 | -- | ^65(?!.*add --field).*not enough: on line 5
             {:process 1 :type :invoke :f :read};{:process 1 :type :ret :value 1 :err :none} | --field return=type:ret | ^1
             f,value,start,end,how;put,a,1,2,x;put,b,3,4,y;get,a,5,6,z | -- | ^1(?!.*fail=)
+            test,client,key,value;date,2026-03-04;;verb,data,t0,t1,a,b;,,ms,ms;put,a,1,2;get,b,3,4 | --field f=verb,value=data,start=t0,end=t1 | ^1
+            {'process':1,'type':'invoke','f':'cas','from':null,'to':2};{'process':1,'type':'ok','value':false} | --field expected=from,new=to | ^1
             `# run 1;verb,data,t0,t1;put,a,1,2;get,a,3,4` | --field f=verb,value=data,start=t0,end=t1 | ^0
             {'process':1,'type':'invoke','f':'cas','value':[null,2]};{'process':1,'type':'ret','st':'mismatch'} | --field outcome=st | ^1
             {'id':0,'process':1,'type':'invoke','f':'write','value':1};{'id':1,'process':1,'type':'invoke','f':'read'};{'id':1,'process':1,'type':'ok','f':'read','value':1} | -- | ^65.*add --field process=id

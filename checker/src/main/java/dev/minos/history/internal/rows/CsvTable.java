@@ -99,7 +99,7 @@ public final class CsvTable {
     public static Table read(BufferedInputStream in, @Nullable Mapping mapping) throws IOException {
         String sample = TextInput.sample(in);
         Layout layout = layout(sample);
-        if (layout == null && mapping != null) {
+        if (mapping != null && !hasOperations(sample)) {
             layout = HeaderSearch.layout(
                     sample.lines().limit(MOST_TITLE_LINES + 2).toList(), SEPARATORS);
         }
