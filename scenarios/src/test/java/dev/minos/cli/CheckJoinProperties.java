@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -260,7 +261,7 @@ class CheckJoinProperties {
         List<Call> calls = new ArrayList<>();
         for (Event event : events) {
             if (event.type().equals("ok")) {
-                calls.add(new Call(starts.get(event.process()), event));
+                calls.add(new Call(Objects.requireNonNull(starts.get(event.process())), event));
             }
             starts.put(event.process(), event.time());
         }

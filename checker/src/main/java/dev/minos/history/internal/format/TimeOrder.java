@@ -73,8 +73,8 @@ final class TimeOrder {
         }
         int[] instants = new int[events.size()];
         for (int i = 1; i < instants.length; i++) {
-            instants[i] = instants[i - 1]
-                    + events.get(i).time().compareTo(events.get(i - 1).time());
+            boolean isLater = events.get(i).time().compareTo(events.get(i - 1).time()) > 0;
+            instants[i] = instants[i - 1] + (isLater ? 1 : 0);
         }
         columns.ties = new EqualTimes(
                 instants, events.stream().mapToInt(Timed::sequence).toArray());
