@@ -323,7 +323,7 @@ class CheckJoinProperties {
         List<Call> calls = new ArrayList<>();
         for (Event event : events) {
             if (event.type().equals("ok")) {
-                calls.add(new Call(starts.get(event.process()), event));
+                calls.add(new Call(Objects.requireNonNull(starts.get(event.process())), event));
             }
             starts.put(event.process(), event.time());
         }
