@@ -85,6 +85,7 @@ final class ArchitectureTest {
             // The check command validates, guesses and prints the rules of --field.
             "history.internal.format.FieldRule",
             "history.internal.format.HistoryFile",
+            "history.internal.guess.GuessingReader",
             // Nodes that a system file starts.
             "fault.internal.process.ProcessGroup",
             "fault.internal.process.GracefulStop",

@@ -140,6 +140,7 @@ class CheckOwnModelTest {
             Store     | result | put,a,1,timeout;contains,a,,false           | ^0
             Store     | ok     | put,a,1,true;cas,a,[1 2],false              | ^0.*warning.*override constrains
             Store     | output | get,a,7,7;put,a,1,;get,a,7,1                | ^0
+            Store     | result | get,a,7,;size,,,                            | ^1.*read as outputs
             Store     | output | get,a,7,                                    | ^1
             Store     | output | put,a,1,;put,b,1,;size,,,2;clear,,,;get,b,, | ^0
             Store     | output | put,a,1,;clear,,,;get,a,,1                  | ^1

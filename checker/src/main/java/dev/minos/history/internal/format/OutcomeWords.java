@@ -40,11 +40,13 @@ public final class OutcomeWords {
         return !word.equals("false") && of(word) != null && of(word) != Outcome.OK;
     }
 
-    /** Whether the column of outcomes is named "result" and holds outputs: true or false, or other things and never "ok". */
+    /** Whether the column of outcomes is named "result" and holds outputs: true or false, other things and never "ok", or nothing. */
     static boolean areOutputs(List<Row> rows) {
         boolean hasBooleans = false;
         boolean hasOk = false;
         boolean hasOthers = false;
+        boolean hasColumn = false;
+        boolean isEmpty = true;
         for (Row row : rows) {
             Header header = row.header();
             if (header.has(Column.RESULT)
@@ -52,12 +54,14 @@ public final class OutcomeWords {
                             && !Header.plain(header.name(Column.OUTCOME)).equals("result"))) {
                 return false;
             }
+            hasColumn |= header.has(Column.OUTCOME);
+            isEmpty &= !isStated(row);
             String word = row.word(Column.OUTCOME);
             hasBooleans |= word.equals("true") || word.equals("false");
             hasOk |= of(word) == Outcome.OK;
             hasOthers |= of(word) == null && isStated(row);
         }
-        return hasBooleans || (hasOthers && !hasOk);
+        return hasBooleans || (hasOthers && !hasOk) || (hasColumn && isEmpty);
     }
 
     /** Refuses outcomes in a column of unknown name: every row would pass for ok, which changes verdicts both ways. */
