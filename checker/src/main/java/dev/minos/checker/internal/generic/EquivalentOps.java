@@ -11,6 +11,7 @@ final class EquivalentOps {
     /** All that an anonymous model may look at. */
     private record Deed(
             String f,
+            @Nullable Object key,
             @Nullable Object argument,
             @Nullable Object expected,
             Outcome outcome,
@@ -21,6 +22,7 @@ final class EquivalentOps {
         static Deed of(Model<?> model, Operation o) {
             return new Deed(
                     o.f(),
+                    o.key(),
                     o.argument(),
                     o.expected(),
                     o.outcome(),

@@ -2,10 +2,10 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.history.Format;
-import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,10 +24,12 @@ final class FieldTrials {
 
     static List<JudgedMode> check(HistoryJudge judge, HistoryFile source, Format format, Duration limit)
             throws IOException {
-        History history = source.read(HistoryFile.Naming.STANDARD, bytes -> {}).history();
+        HistoryFile.Report report = new GuessingReader(source).read(judge.naming(), bytes -> {});
         CheckOptions brief = judge.options().withTimeout(limit).withGracePeriod(Duration.ZERO);
         HistoryJudge silent = judge.silent(brief, HistoryJudge.Depth.TRIAL);
-        return new ModelJudge(silent, source.file(), format, null).of(history).modes();
+        JoinedOrder order = JoinedOrder.of(silent, report, format);
+        return new ModelJudge(silent, source.file(), format, null)
+                .of(order.history()).modes().stream().map(order::qualify).toList();
     }
 
     /** The results of a short check; empty if it has none. */

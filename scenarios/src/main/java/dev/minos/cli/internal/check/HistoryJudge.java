@@ -4,12 +4,13 @@ import dev.minos.checker.CheckOptions;
 import dev.minos.checker.txn.MalformedTransactionException;
 import dev.minos.cli.internal.model.ModelChoice;
 import dev.minos.history.Format;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
@@ -76,7 +77,14 @@ public record HistoryJudge(
 
     /** Reads a history that is not of a run. */
     public History read(Path file) throws IOException {
-        return Histories.readStandardized(file, reading, fields, progress.reading(Files.size(file)));
+        return new GuessingReader(new HistoryFile(file, reading, fields))
+                .read(naming(), progress.reading(Files.size(file)))
+                .history();
+    }
+
+    /** How a history that is not of a run is read for the chosen model. */
+    HistoryFile.Naming naming() {
+        return models.isOwn() ? HistoryFile.Naming.FOR_OWN_MODEL : HistoryFile.Naming.STANDARD;
     }
 
     /** Jepsen's tests add fields and fail reads freely, so only the other formats get notes about that. */
@@ -122,9 +130,10 @@ public record HistoryJudge(
         HistoryFile source = new HistoryFile(content, reading, isRun ? List.of() : fields, joined);
         Format format = source.format();
         // A run's workload knows its operations by the names that it gave them.
-        HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : HistoryFile.Naming.STANDARD;
-        HistoryFile.Report report = source.read(naming, progress.reading(Files.size(content)));
+        HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : naming();
+        HistoryFile.Report report = new GuessingReader(source).read(naming, progress.reading(Files.size(content)));
         History history = report.history();
+        Sources sources = report.sources();
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
@@ -134,22 +143,25 @@ public record HistoryJudge(
         }
         Judge own = run == null ? null : ownJudge(run);
         Results found;
+        List<JudgedMode> modes;
         try {
+            JoinedOrder order = JoinedOrder.of(this, report, format);
+            history = order.history();
             found = run != null && own != null
                     ? recheck(history, run, own)
                     : new ModelJudge(this, file, format, run).of(history);
+            modes = found.modes().stream().map(order::qualify).toList();
         } catch (MalformedTransactionException e) {
-            throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
+            throw sources.refusal(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             List<String> guess = run == null && isHomeMade(format)
-                    ? report.source().guessFields().get(0)
+                    ? new GuessingReader(report.source()).guessFields().get(0)
                     : List.of();
             boolean helps = !guess.isEmpty()
                     && !FieldTrials.attempt(this, report.source().with(guess)).isEmpty();
             throw !helps ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
         List<String> notes = new ArrayList<>(history.notes());
-        List<JudgedMode> modes = found.modes();
         if (run == null) {
             UnusedInput unused = new UnusedInput(this, format, report);
             modes = unused.warn(modes);
@@ -188,7 +200,7 @@ public record HistoryJudge(
             notes.add("--measure applies only to reads of registers, and this is '" + found.model() + "'");
         }
         return new JudgedHistory(
-                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes);
+                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes, sources);
     }
 
     /** A run is checked as its scenario says; null if an option asks for something else. */
