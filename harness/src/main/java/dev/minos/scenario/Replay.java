@@ -123,7 +123,8 @@ public record Replay(
     public Suite times(int number) {
         List<Scenario> again = new ArrayList<>();
         for (int i = 1; i <= number; i++) {
-            again.add(scenario.following(scenario.name() + "-" + i, scenario.plan()));
+            String name = scenario.name() + "-" + i;
+            again.add(ScenarioBuilder.of(scenario, draft -> draft.name = name).withSeed(null));
         }
         return new Suite("replay", "Replay of the faults of a recorded run.", again);
     }

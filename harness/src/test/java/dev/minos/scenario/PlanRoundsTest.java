@@ -133,6 +133,17 @@ final class PlanRoundsTest {
     }
 
     @Test
+    void aReplayChangesNothingButTheName() {
+        Scenario written =
+                ScenarioFile.parse("s.yaml", SCENARIO + "rounds: 4\nsymptom: diverged\nplan: ['0s +50ms pause n1']");
+        Scenario replay = new Replay(written, false, 1, false, Map.of(), "violated")
+                .times(1)
+                .scenarios()
+                .get(0);
+        assertEquals(ScenarioYaml.text(written).replace("name: rounds", "name: rounds-1"), ScenarioYaml.text(replay));
+    }
+
+    @Test
     void aStepThatWasSkippedIsExcusedOnlyByItsOwnEffect() {
         FaultTimeline timeline = new FaultTimeline(false);
         timeline.add(entry(1, FaultLog.Phase.INSTALLED, "write"));

@@ -42,10 +42,20 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
                     + (isFile ? " is not in the directory of a run." : " is not the directory of a single run.")
                     + (runs.isEmpty() ? "" : " It contains " + String.join(", ", names) + "."));
         }
-        // Beside the result of 'shrink' are its failed replays.
-        RunDirectory run = new RunDirectory(runs.get(0));
+        RunDirectory run = new RunDirectory(runs.size() == 1 ? runs.get(0) : withSymptom(runs, finding));
         RunFiles.lines(run.faults()); // Reports a damaged line as unreadable input, with its number.
         return new RecordedFailure(run, Files.exists(finding) ? finding : null);
+    }
+
+    /** Beside the result of {@code shrink} are its replays, of which some have failed in another way. */
+    private static Path withSymptom(List<Path> replays, Path finding) throws IOException {
+        String symptom = ScenarioFile.readRecorded(finding).symptom();
+        for (Path replay : replays) {
+            if (FailureKind.isShownBy(symptom, replay)) {
+                return replay;
+            }
+        }
+        return replays.get(0);
     }
 
     private static List<Path> runsIn(Path directory) throws IOException {
