@@ -9,6 +9,8 @@ public final class Injection implements AutoCloseable {
     private final FaultLog.Entry entry;
     private final @Nullable Effect effect;
     private boolean open;
+    /** Whether it was healed after it had met something. */
+    volatile boolean wasEffective;
 
     Injection(Injector injector, FaultLog.Entry entry, @Nullable Effect effect) {
         this.injector = injector;

@@ -248,6 +248,7 @@ public final class Injector implements AutoCloseable {
         if (undone) {
             open.remove(injection);
         }
+        injection.wasEffective = phase == FaultLog.Phase.HEALED;
         Attempt attempt = new Attempt(installed.id(), installed.intent(), installed.fault(), effect, installed.armed());
         write(attempt.entry(phase, begun, nanos, evidence, reason));
         return undone;

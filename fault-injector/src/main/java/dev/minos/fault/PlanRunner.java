@@ -38,6 +38,7 @@ public final class PlanRunner {
     private final long seed;
     private final BooleanSupplier isOver;
     private final Consumer<Fault> beforehand;
+    private List<Boolean> effects = List.of();
 
     /**
      * The seed determines each step's random choices, independently of the other steps. {@code isOver} is polled; once
@@ -92,6 +93,12 @@ public final class PlanRunner {
         } finally {
             end(hands, patience);
         }
+        effects = executions.stream().map(execution -> execution.wasEffective).toList();
+    }
+
+    /** Returns for each step of the plan that was followed last whether its fault took effect and was healed. */
+    public List<Boolean> effects() {
+        return effects;
     }
 
     /** The times of one execution of a plan. */
@@ -136,6 +143,7 @@ public final class PlanRunner {
         private volatile boolean isArmed;
         private volatile boolean hasBegun;
         private volatile boolean hasEnded;
+        private volatile boolean wasEffective;
 
         Execution(Plan.Step step, Random chance, Lock turn, Bounds bounds, @Nullable Execution previous) {
             this.step = step;
@@ -311,6 +319,7 @@ public final class PlanRunner {
                     (!replacements.isEmpty() || await(start + step.hold().toNanos()))
                             && await(() -> isReplaced() || isDone.getAsBoolean());
             injection.close();
+            wasEffective = injection.wasEffective;
         }
 
         private boolean isReplaced() {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a verdict rests on. The maps are keyed by {@link Condition.Kind#text}, or by {@link #ROUND}.
+ * What a verdict rests on. The maps are keyed by {@link Condition.Kind#text}, {@link #ROUND} or {@link #COMPLETE_ROUND}.
  *
  * @param counts how often each situation arose; zero is listed only if the scenario asks for the situation
  * @param writesReadBack the acknowledged writes of registers whose value a read returned
@@ -20,6 +20,9 @@ public record Reached(Map<String, Long> counts, long writesReadBack, Map<String,
     /** The key of the rounds that began, if the scenario has several. */
     public static final String ROUND = "round";
 
+    /** The key of those in which every step took effect. */
+    public static final String COMPLETE_ROUND = "complete-round";
+
     public Reached {
         counts = Collections.unmodifiableMap(new TreeMap<>(counts));
         notObserved = Collections.unmodifiableMap(new TreeMap<>(notObserved));
@@ -30,7 +33,10 @@ public record Reached(Map<String, Long> counts, long writesReadBack, Map<String,
         List<String> parts = new ArrayList<>();
         Long rounds = counts.get(ROUND);
         if (rounds != null) {
-            parts.add(rounds + (rounds == 1 ? " round" : " rounds"));
+            long complete = counts.getOrDefault(COMPLETE_ROUND, rounds);
+            parts.add(rounds
+                    + (rounds == 1 ? " round" : " rounds")
+                    + (complete < rounds ? " (" + complete + " with every fault)" : ""));
         }
         for (Condition.Kind kind : Condition.Kind.values()) {
             Long count = counts.get(kind.text());

@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Evidence;
-import dev.minos.fault.FaultLog;
-import dev.minos.fault.Trigger;
-import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -27,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,18 +138,6 @@ final class PlanRoundsTest {
         assertEquals(ScenarioYaml.text(written).replace("name: rounds", "name: rounds-1"), ScenarioYaml.text(replay));
     }
 
-    @Test
-    void aStepThatWasSkippedIsExcusedOnlyByItsOwnEffect() {
-        FaultTimeline timeline = new FaultTimeline(false);
-        timeline.add(entry(1, FaultLog.Phase.INSTALLED, "write"));
-        timeline.add(entry(1, FaultLog.Phase.HEALED, "write"));
-        timeline.add(entry(2, FaultLog.Phase.SKIPPED, "write"));
-        timeline.add(entry(3, FaultLog.Phase.SKIPPED, "new-leader"));
-        assertEquals(
-                List.of(true, false),
-                timeline.skipped().stream().map(timeline::tookEffectOtherwise).toList());
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rounds: 0                               | rounds
@@ -168,21 +151,6 @@ final class PlanRoundsTest {
                         () -> ScenarioFile.parse("s.yaml", SCENARIO + lines.replace("; ", "\n")))
                 .getMessage();
         assertTrue(message.startsWith("s.yaml:9") && message.contains(text), message);
-    }
-
-    private static FaultLog.Entry entry(int id, FaultLog.Phase phase, String event) {
-        return new FaultLog.Entry(
-                1,
-                1,
-                id,
-                phase,
-                "isolate n1",
-                "isolate it",
-                List.of(),
-                List.of(),
-                new Evidence(true, new TreeMap<>()),
-                "none",
-                new FaultLog.Armed(Trigger.parse(event), 0, "n1"));
     }
 
     private static long rounds(RunResult result) {

@@ -104,6 +104,19 @@ class ChangeTest {
         assertTrue(page(then, Fixtures.repaired(directory.resolve("now"))).contains("undecided. The faults differ"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 'fixed, but'", "8, undecided. The faults differ"})
+    void aPassWhoseFaultStruckInOneOfManyRoundsIsNoFix(int rounds, String result) throws IOException {
+        Path then = asReplay(Fixtures.forbidden(directory.resolve("then")), "-1", ",\"rounds\":" + rounds);
+        Path now = asReplay(Fixtures.repaired(directory.resolve("now")), "-1", ",\"rounds\":" + rounds);
+        Path verdict = now.resolve("verdict.json");
+        Files.writeString(
+                verdict,
+                "{\"reached\":{\"counts\":{\"round\":" + rounds + "}},"
+                        + Files.readString(verdict).substring(1));
+        assertTrue(page(then, now).contains(result));
+    }
+
     @Test
     void aPassWithOtherFaultsIsNoFix() throws IOException {
         Path now = Fixtures.repaired(directory.resolve("now"));

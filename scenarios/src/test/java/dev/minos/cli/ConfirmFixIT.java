@@ -118,7 +118,9 @@ final class ConfirmFixIT {
         Shell.Said elsewhere = shell.run("mkdir other && cd other && ." + replay.replace(" runs/", " ../runs/"));
         assertEquals(64, elsewhere.code(), elsewhere.text());
         assertTrue(elsewhere.text().contains("{here}/store.py"), elsewhere.text());
+        Files.writeString(directory.resolve("store.yaml"), SYSTEM + "# edited\n");
         String replayed = shell.run(replay).text();
+        assertTrue(replayed.contains("store.yaml differs from the run's copy"), replayed);
         assertTrue(replayed.contains("was violated; reproduced in 2 of 2"), replayed);
 
         Files.writeString(directory.resolve("store.py"), store.replace("LIMIT", "0"));
@@ -126,6 +128,30 @@ final class ConfirmFixIT {
         assertEquals(0, passed.code(), passed.text());
         String compared = shell.run(printed("compare", passed.text())).text();
         assertTrue(compared.contains("1 scenario fixed, but not confirmed."), compared);
+    }
+
+    @Test
+    @TakesLong
+    void aStepMustTakeEffectInSomeRoundAndAFindingsScenarioMayFailInANewWay(@TempDir Path directory) throws Exception {
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is not installed");
+        Files.writeString(directory.resolve("store.py"), STORE.replace("* 20", "* 0"));
+        Files.writeString(directory.resolve("store.yaml"), SYSTEM);
+        String rounds = SCENARIO.replace("time: 2s", "rounds: 2\nsymptom: lost-writes");
+        String pause = "'300ms +200ms pause n1'";
+        Files.writeString(
+                directory.resolve("short.yaml"),
+                rounds + "plan: [" + pause + ", 'then 0s +200ms on restart within 200ms: pause n1']");
+        Shell shell = new Shell(directory);
+        String run = "./minos run short.yaml --system store.yaml --no-preflight";
+        Shell.Said idle = shell.run(run);
+        assertEquals(2, idle.code(), idle.text());
+        assertTrue(idle.text().matches("(?is).*step 2 of the plan.*took effect in no round.*"), idle.text());
+
+        Files.writeString(directory.resolve("store.py"), STORE);
+        Files.writeString(directory.resolve("short.yaml"), rounds + "plan: [" + pause + "]");
+        String replayed = shell.run(printed("replay", shell.run(run).text()).replace("--times 3", ""))
+                .text();
+        assertTrue(replayed.contains("was violated; reproduced in 1 of 1"), replayed);
     }
 
     private static String printed(String label, String text) {

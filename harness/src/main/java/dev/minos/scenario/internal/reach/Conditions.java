@@ -52,7 +52,7 @@ public final class Conditions {
     /** Why a failover that was not owed has not come; null if none has failed to. */
     private @Nullable String noFailover;
 
-    private int rounds;
+    private Rounds rounds = Rounds.NONE;
 
     /** @param isOver whether the run's outcome is settled, so that nothing is worth waiting for */
     public Conditions(Scenario scenario, SystemUnderTest system, Situations situations, BooleanSupplier isOver) {
@@ -207,13 +207,18 @@ public final class Conditions {
     }
 
     /** @param isViolated whether a violation has made further rounds needless */
-    public void ranRounds(int begun, boolean isViolated) {
-        rounds = begun;
-        if (begun < scenario.rounds() && !isViolated) {
-            missed.add("only " + begun + " of " + scenario.rounds() + " rounds ran"
+    public void ran(Rounds done, boolean isViolated) {
+        rounds = done;
+        if (isViolated) {
+            return;
+        }
+        if (done.begun() < scenario.rounds()) {
+            missed.add("only " + done.begun() + " of " + scenario.rounds() + " rounds ran"
                     + (isOver.getAsBoolean()
                             ? ""
                             : ", because the store took no writes after the last (raise 'recover-within')"));
+        } else {
+            missed.addAll(done.idleSteps(scenario.plan()));
         }
     }
 
@@ -329,7 +334,8 @@ public final class Conditions {
             }
         }
         if (scenario.rounds() > 1) {
-            counts.put(Reached.ROUND, (long) rounds);
+            counts.put(Reached.ROUND, rounds.begun());
+            counts.put(Reached.COMPLETE_ROUND, rounds.complete());
         }
         return new Reached(counts, workload.isOfRegisters() ? Vacuity.readBack(history) : 0, notObserved);
     }

@@ -36,8 +36,8 @@ final class FaultRules {
             timeline.skipped().stream().distinct().forEach(unverified::add);
         }
         if (run.scenario().rounds() > 1) {
-            // An event that a step waits for need not come in every round.
-            unverified.removeIf(timeline::tookEffectOtherwise);
+            // The rule on the purpose names the steps that took effect in no round.
+            unverified.retainAll(timeline.forcedStops());
         }
         if (run.scenario().breaks() && (run.traffic().windows().isEmpty() || timeline.metNothing())) {
             unverified.add("no fault took effect");

@@ -12,8 +12,10 @@ import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.event.EventMonitor;
 import dev.minos.scenario.internal.reach.Conditions;
+import dev.minos.scenario.internal.reach.Rounds;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +75,13 @@ public final class Nemesis {
     void follow(Scenario scenario, long seed, EventMonitor events) {
         injector.observe(events);
         events.beginFaults();
-        int rounds = 0;
+        List<List<Boolean>> rounds = new ArrayList<>();
         do {
-            round(scenario, seed + rounds++, events);
-        } while (rounds < scenario.rounds() && recovers(scenario.timing()));
-        conditions.ranRounds(rounds, scenario.rounds() > 1 && seen.getAsBoolean());
+            rounds.add(round(scenario, seed + rounds.size(), events));
+        } while (rounds.size() < scenario.rounds() && recovers(scenario.timing()));
+        if (scenario.rounds() > 1) {
+            conditions.ran(new Rounds(rounds), seen.getAsBoolean());
+        }
     }
 
     /** Gives the clients time to see what a round has done, and returns whether another can follow. */
@@ -88,7 +92,8 @@ public final class Nemesis {
         return !hasEnded.getAsBoolean() && writes.count() >= WRITES_BETWEEN_ROUNDS && !seen.getAsBoolean();
     }
 
-    private void round(Scenario scenario, long seed, EventMonitor events) {
+    /** Returns whether each step of the plan took effect. */
+    private List<Boolean> round(Scenario scenario, long seed, EventMonitor events) {
         if (lines(scenario).flatMap(line -> Alias.in(line).stream()).anyMatch(Alias::isFixed)) {
             Optional.ofNullable(awaitLeader()).ifPresent(events::bind);
         }
@@ -100,10 +105,12 @@ public final class Nemesis {
             } else {
                 repeat(scenario.schedule(), deadline, new SplittableRandom(seed));
             }
-        } else {
-            runner(seed, hasEnded).follow(scenario.plan(), time.equals(Timing.AS_PLANNED) ? null : time);
-            sleepUntil(deadline);
+            return List.of();
         }
+        PlanRunner runner = runner(seed, hasEnded);
+        runner.follow(scenario.plan(), time.equals(Timing.AS_PLANNED) ? null : time);
+        sleepUntil(deadline);
+        return runner.effects();
     }
 
     private static Stream<String> lines(Scenario scenario) {

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.Remains;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,7 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
     private static final Duration LEAD_IN = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     private static final long GRAIN_MILLIS = 100;
+    private static final Set<Remains> DAMAGE = Set.of(Remains.DAMAGED_FILES, Remains.OLD_FILES, Remains.NO_FILES);
     private static final Set<Trigger.Event> AFTER_A_FAULT =
             Set.of(Trigger.Event.ELECTION, Trigger.Event.NEW_LEADER, Trigger.Event.RESTART, Trigger.Event.CATCH_UP);
 
@@ -56,6 +58,13 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
     /** Whether the run ends with the last step, however long its triggers wait. */
     boolean endsWithPlan() {
         return plan.isAdaptive() && tail.isZero();
+    }
+
+    /** Damage stays after healing, so in rounds it could reach more nodes than any store survives. */
+    boolean damagesFiles() {
+        return plan.steps().stream()
+                .map(step -> Remains.of(step.fault().line()))
+                .anyMatch(DAMAGE::contains);
     }
 
     /** Whether every step waits for an event that only a fault causes. */

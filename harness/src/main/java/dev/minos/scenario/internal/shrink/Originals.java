@@ -93,7 +93,7 @@ record Originals(
         boolean isAged = ClusterAge.read(run.path()).writes() > 0 && plain.rounds() == 1;
         Duration took = Duration.ofNanos(
                 Math.max(info.endedNanos() - roles.phaseNanos(), plain.time().toNanos()));
-        Candidate untried = isAged ? plain.inRounds(Repeating.untriedRounds(took)) : plain;
+        Candidate untried = isAged ? plain.inRounds(Repeating.untriedRounds(plain, took)) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
         return new Originals(scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE));
     }

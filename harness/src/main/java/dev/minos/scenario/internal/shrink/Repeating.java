@@ -124,7 +124,11 @@ final class Repeating {
     }
 
     private int within(Duration time, Candidate form) {
-        return (int) Math.max(1, time.dividedBy(round(form).plus(PAUSE)));
+        return within(time, form, round(form));
+    }
+
+    private static int within(Duration time, Candidate form, Duration round) {
+        return form.damagesFiles() ? 1 : (int) Math.max(1, time.dividedBy(round.plus(PAUSE)));
     }
 
     private Duration round(Candidate form) {
@@ -132,8 +136,8 @@ final class Repeating {
     }
 
     /** The rounds of a file that is not replayed, given the time of one. */
-    static int untriedRounds(Duration round) {
-        return (int) Math.max(1, TRIAL.dividedBy(round.plus(PAUSE)));
+    static int untriedRounds(Candidate form, Duration round) {
+        return within(TRIAL, form, round);
     }
 
     private boolean run(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {

@@ -8,11 +8,9 @@ import dev.minos.fault.internal.process.GracefulStop;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +28,6 @@ public final class FaultTimeline {
     private final List<String> skipped = new ArrayList<>();
     private final List<String> forcedStops = new ArrayList<>();
     private final List<String> unshown = new ArrayList<>();
-    /** The step of a plan that each sentence of {@link #skipped} and {@link #unshown} is about. */
-    private final Map<String, String> steps = new HashMap<>();
-    /** The step of each active fault, by its id. */
-    private final Map<Integer, String> active = new HashMap<>();
-    /** The steps that took effect and were healed, with and without their triggers. */
-    private final Set<String> completed = new HashSet<>();
-
     /** By the fault's id. */
     private final Map<Integer, FaultLog.Entry> unhealed = new LinkedHashMap<>();
 
@@ -92,7 +83,6 @@ public final class FaultTimeline {
         switch (entry.phase()) {
             case INSTALLED -> {
                 spans.put(entry.id(), Span.of(entry));
-                active.put(entry.id(), step(entry));
                 noteForcedStop(entry);
                 if (entry.armed() != null) {
                     causes.put(
@@ -102,22 +92,21 @@ public final class FaultTimeline {
                 }
             }
             case HEALED -> {
-                if (!forgetful) {
-                    completed.add(entry.intent());
-                    completed.add(active.getOrDefault(entry.id(), entry.intent()));
-                }
                 end(entry);
                 unhealed.remove(entry.id());
                 fruitful++;
             }
             case SKIPPED -> {
                 attempted(entry);
-                add(skipped, about(entry, "'" + step(entry) + "' did not apply: " + entry.reason()));
+                String on = entry.armed() == null
+                        ? ""
+                        : "on " + entry.armed().trigger().text() + ": ";
+                add(skipped, "'" + on + entry.intent() + "' did not apply: " + entry.reason());
             }
             case FAILED -> {
                 boolean wasInForce = spans.containsKey(entry.id());
                 end(entry);
-                String sentence = about(entry, failure(entry));
+                String sentence = failure(entry);
                 if (!wasInForce) {
                     attempted(entry);
                     add(unshown, sentence);
@@ -130,22 +119,6 @@ public final class FaultTimeline {
                 }
             }
         }
-    }
-
-    private static String step(FaultLog.Entry entry) {
-        return (entry.armed() == null ? "" : "on " + entry.armed().trigger().text() + ": ") + entry.intent();
-    }
-
-    private String about(FaultLog.Entry entry, String sentence) {
-        if (!forgetful) {
-            steps.put(sentence, step(entry));
-        }
-        return sentence;
-    }
-
-    /** Whether the step that a sentence of {@link #skipped} or {@link #unshown} is about took effect at another time. */
-    public synchronized boolean tookEffectOtherwise(String sentence) {
-        return completed.contains(steps.get(sentence));
     }
 
     /** The node was down, so the span stays. An upgrade takes effect however the old build has ended. */
@@ -176,7 +149,6 @@ public final class FaultTimeline {
 
     private void end(FaultLog.Entry entry) {
         causes.remove(entry.id());
-        active.remove(entry.id());
         if (forgetful) {
             spans.remove(entry.id());
             return;
@@ -229,6 +201,11 @@ public final class FaultTimeline {
     /** Faults that found no target, met nothing while they were active, or were no graceful stop, a sentence each. */
     public synchronized List<String> skipped() {
         return List.copyOf(skipped);
+    }
+
+    /** The stops that needed SIGKILL, a sentence each. */
+    public synchronized List<String> forcedStops() {
+        return List.copyOf(forcedStops);
     }
 
     /** Sentences on the stops that needed SIGKILL, apart from those that the verdict has already; may be empty. */

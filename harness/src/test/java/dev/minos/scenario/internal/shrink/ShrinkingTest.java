@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -175,6 +176,24 @@ final class ShrinkingTest {
             }
         });
         assertEquals(Set.of(1), Set.copyOf(rounds));
+    }
+
+    @Test
+    void damageIsNeverRepeatedInRounds() throws Exception {
+        Random random = new Random(1);
+        for (String fault : List.of("lose-file leader", "wipe leader")) {
+            Set<Integer> rounds = new HashSet<>();
+            Clusters rare = new Clusters(1, (candidate, leader) -> {
+                rounds.add(candidate.size() == 0 ? 1 : candidate.rounds());
+                return candidate.size() > 0 && random.nextInt(3) == 0;
+            });
+            Candidate damage = new Candidate(Plan.parse(List.of("0s +100ms " + fault)), Duration.ZERO);
+            rounds.add(new Shrinking(rare, 3, 10)
+                    .reproduce(Forms.of(damage))
+                    .candidate()
+                    .rounds());
+            assertEquals(Set.of(1), rounds);
+        }
     }
 
     @Test

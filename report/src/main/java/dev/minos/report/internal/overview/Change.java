@@ -45,7 +45,7 @@ public record Change(Kind kind, String sentence) {
         for (Digest later : after) {
             List<String> lacks = before.stream()
                     .filter(one -> one.run().judgement().isStoreFailure())
-                    .map(one -> lackedBy(later, one))
+                    .map(one -> lackedBy(later, one, before))
                     .min(Comparator.comparingInt(List::size))
                     .orElse(List.of());
             if (lacks.isEmpty() || later.run().judgement().conclusion() != Conclusion.EXPECTED) {
@@ -68,9 +68,14 @@ public record Change(Kind kind, String sentence) {
                 : new Change(change.kind, comparable.isEmpty() ? note : change.sentence + " " + note);
     }
 
-    private static List<String> lackedBy(Digest later, Digest failed) {
+    /** A run that fails early has few faults, so those of rounds are compared with all earlier runs. */
+    private static List<String> lackedBy(Digest later, Digest failed, List<Digest> before) {
         int rounds = failed.run().info().rounds();
-        return later.run().info().rounds() < rounds ? List.of("rounds: " + rounds) : failed.faultsMissingIn(later);
+        if (later.run().info().rounds() < rounds) {
+            return List.of("rounds: " + rounds);
+        }
+        List<String> missing = failed.faultsMissingIn(later);
+        return missing.isEmpty() && rounds > 1 ? later.faultsRarerThanIn(before) : missing;
     }
 
     /** @param rate that of the replays among the earlier runs */

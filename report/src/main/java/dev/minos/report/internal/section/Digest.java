@@ -5,12 +5,14 @@ import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
+import dev.minos.scenario.Reached;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.Rate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +61,26 @@ public record Digest(
                     .ifPresentOrElse(theirs::remove, () -> missing.add(text));
         }
         return missing;
+    }
+
+    /** Returns the faults that struck less than half as often per round as in those runs together. */
+    public List<String> faultsRarerThanIn(List<Digest> others) {
+        long theirRounds = others.stream().mapToLong(Digest::rounds).sum();
+        List<String> own = faults.stream().map(Digest::intent).toList();
+        List<String> theirs = others.stream()
+                .flatMap(other -> other.faults.stream())
+                .map(Digest::intent)
+                .toList();
+        return theirs.stream()
+                .distinct()
+                .filter(fault -> 2 * Collections.frequency(own, fault) * theirRounds
+                        < Collections.frequency(theirs, fault) * rounds())
+                .map(fault -> fault + " in most rounds")
+                .toList();
+    }
+
+    private long rounds() {
+        return run.judgement().recorded().conditions().reached().counts().getOrDefault(Reached.ROUND, 1L);
     }
 
     private static long nanos(FaultWindow fault) {

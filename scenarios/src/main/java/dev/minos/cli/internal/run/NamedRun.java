@@ -2,7 +2,6 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
 import dev.minos.scenario.RunDirectory;
-import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.testbed.internal.Place;
@@ -19,7 +18,7 @@ import picocli.CommandLine.Option;
 
 /** The recorded run that a command repeats, and the system on which it does so; a mixin of commands. */
 final class NamedRun {
-    private static final Pattern SYSTEM_FILE = Pattern.compile("--system[= ]((?:(?! --).)+?\\.(?i:ya?ml))(?= |$)");
+    private static final Pattern SYSTEM_FILE = Pattern.compile("--system[= ]((?:(?! --).)+?\\.(?i:ya?ml))(?=\\s|$)");
 
     private static final Pattern BELOW_HERE = Pattern.compile("\\{here}/([^\\s'\",:;\\]{}*]+)(?![^\\s'\",:;\\]}])");
 
@@ -45,9 +44,9 @@ final class NamedRun {
     }
 
     /** Says so if the file that the run's command named differs from the copy that is about to be used. */
-    void noteChange(RunDirectory run, PrintWriter terminal) throws IOException {
-        Matcher named =
-                SYSTEM_FILE.matcher(RunFiles.object(run.run()).path("command").asText());
+    void noteChange(RecordedFailure failure, PrintWriter terminal) throws IOException {
+        RunDirectory run = failure.run();
+        Matcher named = SYSTEM_FILE.matcher(failure.commands());
         if (system == null && named.find() && new File(named.group(1)).isFile() && Files.exists(run.system())) {
             Path file = Path.of(named.group(1));
             if (Files.isReadable(file) && Files.mismatch(file, run.system()) >= 0) {

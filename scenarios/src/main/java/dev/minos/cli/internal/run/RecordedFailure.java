@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.Reproduction;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param finding the scenario that was made to reproduce its failure; null if there is none
  */
 record RecordedFailure(RunDirectory run, @Nullable Path finding) {
+    /** The file in which {@code shrink} keeps {@link #commands}. */
+    static final String COMMANDS = "commands.txt";
+
     static RecordedFailure of(Path named) throws IOException {
         boolean isFile = Files.isRegularFile(named) && named.toString().endsWith(".yaml");
         if (!isFile && !Files.isDirectory(named)) {
@@ -64,6 +68,13 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
         }
     }
 
+    /** Returns the command that made the run, and for the result of {@code shrink} also those that led to it. */
+    String commands() throws IOException {
+        Path earlier = finding == null ? null : finding.resolveSibling(COMMANDS);
+        return RunInfo.read(run.path()).command() + "\n"
+                + (earlier != null && Files.exists(earlier) ? Files.readString(earlier) : "");
+    }
+
     /** Returns the failure that the finding names, or else the run's first; null if the run shows none. */
     @Nullable
     FailureKind kind() throws IOException {
@@ -84,9 +95,12 @@ record RecordedFailure(RunDirectory run, @Nullable Path finding) {
         // The further findings of a released run do not say which of its failures is theirs.
         boolean isFirst = finding == null || finding.endsWith(Reproduction.FILE);
         FailureKind kind = isFirst && new RecordedRun(run.path()).verdict().isStoreFailure() ? kind() : null;
+        // A run of a finding's scenario may have failed in a new way, which is then the one to replay.
+        boolean keepsSymptom =
+                written.symptom() != null && (finding != null || FailureKind.isShownBy(written.symptom(), run.path()));
         Scenario scenario = ScenarioBuilder.of(
                 isReproduction ? written : recorded.scenario(),
-                draft -> draft.symptom = draft.symptom == null && kind != null ? kind.key() : draft.symptom);
+                draft -> draft.symptom = keepsSymptom || kind == null ? draft.symptom : kind.key());
         boolean isSymptomNamed = isReproduction && recorded.outcome().equals(Conclusion.VIOLATED.text());
         return new Replay(
                 scenario,

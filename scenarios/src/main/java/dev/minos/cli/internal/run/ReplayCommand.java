@@ -74,7 +74,7 @@ public final class ReplayCommand extends Subcommand {
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
             return Relaunch.call(spec);
         }
-        named.noteChange(failure.run(), spec.commandLine().getErr());
+        named.noteChange(failure, spec.commandLine().getErr());
         if (failure.finding() != null) {
             spec.commandLine().getOut().println("scenario " + failure.finding());
         }
@@ -124,10 +124,12 @@ public final class ReplayCommand extends Subcommand {
         NextSteps next = new NextSteps(terminal, out.path());
         String system = named.system();
         String onSystem = system == null ? "" : " --system " + ReplayLine.word(Path.of(system));
-        if (rate.failed() > 0) {
+        if (rate.failed() > 0 && rate.passesNeeded() > MOST_TIMES) {
+            terminal.println(rate.advice() + " That is more than one command runs.");
+        } else if (rate.failed() > 0) {
             terminal.println(rate.advice() + " After the fix, run:");
-            terminal.println("confirm  " + next.command("replay", original) + " --times "
-                    + Math.min(MOST_TIMES, rate.passesNeeded()) + " --before " + ReplayLine.word(replays) + onSystem);
+            terminal.println("confirm  " + next.command("replay", original) + " --times " + rate.passesNeeded()
+                    + " --before " + ReplayLine.word(replays) + onSystem);
         } else if (baseline == null) {
             terminal.println(
                     "No replay has shown the failure, so passes cannot show a fix. On the unchanged store, raise --times.");

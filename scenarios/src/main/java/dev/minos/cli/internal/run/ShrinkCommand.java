@@ -23,6 +23,7 @@ import dev.minos.testbed.internal.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,12 +98,13 @@ public final class ShrinkCommand extends Subcommand {
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
             return Relaunch.call(spec);
         }
-        named.noteChange(original, terminal);
+        named.noteChange(failure, terminal);
         terminal.println("target   " + kind.description());
         if (!recorded.outcome().equals(Conclusion.VIOLATED.text())) {
             terminal.println("         this did not fail the run: its scenario expects or allows it");
         }
         RunDirectory directory = RunDirectory.create(out.path(), "shrink", Instant.now(), recorded.seed());
+        Files.writeString(directory.path().resolve(RecordedFailure.COMMANDS), failure.commands());
         Reproducer.Workplace workplace =
                 new Reproducer.Workplace(setup(recorded, place, terminal), directory.path(), terminal::println);
         Reproducer reproducer = Reproducer.of(original.path(), kind, true, workplace);
