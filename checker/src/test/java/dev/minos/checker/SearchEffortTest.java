@@ -8,12 +8,17 @@ import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.search.BruteForce;
 import dev.minos.checker.internal.search.FrontierSearch;
 import dev.minos.checker.internal.search.GuidedSearch;
+import dev.minos.history.Histories;
 import dev.minos.history.History;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What the pruning rules are worth, in steps and not in time: on fixed histories the searches take no more steps than
@@ -82,15 +87,32 @@ final class SearchEffortTest {
     @Test
     void depthFirst() {
         atMost(
-                3_930,
+                3_830,
                 0,
                 steps("depth first, small", SMALL, 20_000, (h, b) -> GuidedSearch.decide(h, new int[0], b)),
                 "small");
         atMost(
-                1_240,
+                1_290,
                 0,
                 steps("depth first, large", LARGE, 5_000, (h, b) -> GuidedSearch.decide(h, new int[0], b)),
                 "large");
+    }
+
+    /** A search that spends indeterminate writes on every dead end lacks them later. */
+    @Test
+    void depthFirstSavesIndeterminateOperations(@TempDir Path directory) throws IOException {
+        List<KeyHistory> jepsens = new ArrayList<>();
+        for (long seed = 1; seed <= 8; seed++) {
+            String rows = new RegisterRows(3_000, 1, 10, 5, seed).csv();
+            History history = Histories.read(Files.writeString(directory.resolve("rows.csv"), rows));
+            jepsens.add(new KeyHistories(history, history.byKey(), FailedCas.MISMATCH, Models.KV).of(0));
+        }
+        BiFunction<KeyHistory, SearchBudget, Finding> search = (h, b) -> {
+            Finding found = GuidedSearch.decide(h, new int[0], b);
+            assertEquals(Answer.YES, found.answer());
+            return found;
+        };
+        atMost(12_000, 0, steps("depth first, Jepsen's test", jepsens, 10_000, search), "Jepsen's test");
     }
 
     /** A good guide saves steps. */
@@ -100,7 +122,7 @@ final class SearchEffortTest {
             Finding known = FrontierSearch.decide(h, 100_000, UNLIMITED);
             return known.is(Answer.YES) ? GuidedSearch.decide(h, known.order(), b) : known;
         };
-        atMost(2_110, 0, steps("guided, small", SMALL, 20_000, guided), "small");
+        atMost(2_100, 0, steps("guided, small", SMALL, 20_000, guided), "small");
         atMost(1_215, 0, steps("guided, large", LARGE, 5_000, guided), "large");
     }
 

@@ -104,6 +104,30 @@ final class Candidates {
         }
     }
 
+    enum Kind {
+        /** Required operations, and optional ones that are in the guide or are the only way to a demanded value. */
+        CERTAIN,
+        SPARE
+    }
+
+    /** Removes the candidates of that kind from {@code from} on; true if there were any. */
+    boolean remove(int from, Kind kind) {
+        int end = size;
+        size = from;
+        for (int at = from; at < end; at++) {
+            if (kind(stack[at]) != kind) {
+                stack[size++] = stack[at];
+            }
+        }
+        return size < end;
+    }
+
+    private Kind kind(int candidate) {
+        int op = operation(candidate);
+        boolean isGuided = rank.length > 0 && rank[op] != Integer.MAX_VALUE;
+        return candidate >= 0 || isGuided || problem.lastDemand[h.effect[op]] >= 0 ? Kind.CERTAIN : Kind.SPARE;
+    }
+
     /** Adds that nothing is done: at last if somebody waits for what {@code completing} does, first otherwise. */
     void pass(int from, int completing) {
         insert(PASS, completing, size);

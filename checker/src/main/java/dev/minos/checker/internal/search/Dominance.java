@@ -98,19 +98,6 @@ final class Dominance {
                 return false;
             }
         }
-        return usesNoMore((int) from.word(better, 1), (int) from.word(worse, 1));
-    }
-
-    private boolean usesNoMore(int better, int worse) {
-        if (better == worse) {
-            return true;
-        }
-        int[] pairs = usage.pairs(better);
-        for (int i = 0; i < pairs.length; i += 2) {
-            if (usage.used(worse, pairs[i]) < pairs[i + 1]) {
-                return false;
-            }
-        }
-        return true;
+        return usage.noMore((int) from.word(better, 1), (int) from.word(worse, 1));
     }
 }

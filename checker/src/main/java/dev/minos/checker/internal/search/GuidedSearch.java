@@ -6,6 +6,7 @@ import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.order.OrderCheck;
 import dev.minos.checker.internal.text.Phrases;
 import java.util.Arrays;
+import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,24 @@ import org.jspecify.annotations.Nullable;
  * before it. If m requires w's value, that was already the state and R7 meets w; but w may have hidden earlier writes,
  * so it stays allowed while one is owed. An optional operation that is not awaited can be removed likewise, against
  * minimality. If any mutator has a "differs" guard, R4 prunes no blind writes.
+ *
+ * <p>An optional operation gets the search out of almost any dead end, and any of them satisfies a "differs" guard. But one
+ * that is spent without need may be missing thousands of events later, which is too far to go back. So the spare
+ * candidates of a configuration are postponed until the search has gone back {@link #PATIENCE} events before it. All are
+ * tried in the end, so this changes only the order; {@link Visited} drops what only spends more to get to the same place.
  */
 public final class GuidedSearch {
+    /** How many events the search goes back from a dead end before it spends an optional operation on it. */
+    private static final int PATIENCE = 24;
+
+    /** Within so many times the patience of the last event, nothing is worth saving. */
+    private static final int NEAR_THE_END = 2;
+
+    /** Memory is reserved for so many postponed configurations at a time. */
+    private static final int POSTPONED_BATCH = 256;
+
+    private static final int BYTES_PER_POSTPONED = 32;
+
     private final SearchProblem problem;
     private final KeyHistory h;
     private final IndeterminateOps optionals;
@@ -36,25 +53,38 @@ public final class GuidedSearch {
     private final Window window;
     private final Candidates candidates;
     private final LastUse lastUse;
-    private final Configurations visited;
+    private final Visited visited;
+    private final UndoLog trail;
     private final SearchBudget budget;
+    private final int patience;
     private final long[] record;
 
-    /** The path: per level the configuration, the operation that led to it, and its part of the candidates' stack. */
+    /** The stack: per level a configuration, its trail, and its part of the candidates' stack. */
     private int depth;
 
     private int[] configuration = new int[64];
-    private int[] taken = new int[64];
-    private int[] moments = new int[64];
+    private int[] tails = new int[64];
     private int[] firstCandidate = new int[64];
     private int[] nextCandidate = new int[64];
+
+    /** A configuration whose spare candidates are still to be tried. The latest comes first. */
+    private record Postponed(int moment, int configuration, int tail) implements Comparable<Postponed> {
+        @Override
+        public int compareTo(Postponed other) {
+            return moment != other.moment ? other.moment - moment : configuration - other.configuration;
+        }
+    }
+
+    private final PriorityQueue<Postponed> postponed = new PriorityQueue<>();
+    private int postponedReserved;
 
     private int furthest = -1;
 
     /** For how many candidates on the stack memory is reserved. */
     private long candidatesReserved = 64;
 
-    private GuidedSearch(KeyHistory history, int[] guide, SearchBudget budget) {
+    private GuidedSearch(KeyHistory history, int[] guide, int patience, SearchBudget budget) {
+        this.patience = patience;
         this.problem = new SearchProblem(history);
         this.h = problem.h;
         this.optionals = problem.optionals;
@@ -62,7 +92,8 @@ public final class GuidedSearch {
         this.window = new Window(problem);
         this.lastUse = new LastUse(problem);
         this.candidates = new Candidates(problem, window, usage, lastUse, guide);
-        this.visited = new Configurations(window.recordWords(), budget);
+        this.visited = new Visited(window.recordWords(), usage, budget);
+        this.trail = new UndoLog(budget);
         this.record = new long[window.recordWords()];
         this.budget = budget;
     }
@@ -73,7 +104,12 @@ public final class GuidedSearch {
      * @throws SearchBudget.Exceeded when it gave up
      */
     public static Finding decide(KeyHistory history, int[] guide, SearchBudget budget) {
-        GuidedSearch search = new GuidedSearch(history, guide, budget);
+        return decide(history, guide, PATIENCE, budget);
+    }
+
+    /** The answer is the same with any patience. */
+    static Finding decide(KeyHistory history, int[] guide, int patience, SearchBudget budget) {
+        GuidedSearch search = new GuidedSearch(history, guide, patience, budget);
         int[] mutators = search.search();
         if (mutators == null) {
             return Finding.no(Phrases.NO_ORDER, search.blame());
@@ -93,72 +129,72 @@ public final class GuidedSearch {
     /** The mutators in order, or null if there is no linearization. */
     private int @Nullable [] search() {
         if (settle(0, h.initial, 0)) {
-            return new HiddenWrites(problem, lastUse).order(new int[0], moments);
+            return order(UndoLog.START);
         }
-        push(-1);
-        while (depth > 0) {
+        enter(visited.add(record), UndoLog.START);
+        while (depth > 0 || !postponed.isEmpty()) {
             int top = depth - 1;
-            if (nextCandidate[top] == candidates.size()) {
-                candidates.shrink(firstCandidate[top]);
-                depth--;
-                if (depth > 0) {
-                    nextCandidate[depth - 1]++;
-                }
-                continue;
-            }
-            budget.step();
-            int candidate = candidates.get(nextCandidate[top]);
-            visited.read(configuration[top], record);
-            int op = apply(candidate);
-            if (op == DONE) {
-                return path(candidate);
-            }
-            if (op == NEW) {
-                push(candidate);
+            if (top >= 0 && nextCandidate[top] == candidates.size()) {
+                candidates.shrink(firstCandidate[--depth]);
+            } else if (isPostponedDue()) {
+                resume(postponed.remove());
             } else {
-                nextCandidate[top]++;
+                budget.step();
+                visited.read(configuration[top], record);
+                int moment = moment();
+                int op = operation(candidates.get(nextCandidate[top]++));
+
+                if (apply(op)) {
+                    return order(extend(tails[top], op, moment));
+                }
+                int number = visited.add(record);
+                if (number >= 0) {
+                    enter(number, extend(tails[top], op, moment));
+                }
             }
         }
         return null;
     }
 
-    private static final int DONE = 0;
-    private static final int NEW = 1;
-    private static final int OLD = 2;
-
-    /** Lets {@code candidate} take effect in {@code record}: DONE at the end, else whether the result is NEW or OLD. */
-    private int apply(int candidate) {
-        int moment = moment();
-        int used = (int) record[1];
-        if (candidate == Candidates.PASS) {
-            int state = (int) record[0];
-            window.moveTo(moment);
-            window.forget(record, ~h.events[moment]);
-            if (settle(moment + 1, state, used)) {
-                return DONE;
-            }
-            last = visited.add(record);
-            return last >= 0 ? NEW : OLD;
-        }
-        int op = candidate;
-        if (candidate < 0) {
-            op = optionals.members[~candidate][usage.used(used, ~candidate)];
-            used = usage.plus(used, ~candidate);
-        }
-        window.moveTo(moment);
-        window.apply(op, record);
-        window.observe(h.effect[op], record);
-        if (settle(moment, h.effect[op], used)) {
-            return DONE;
-        }
-        last = visited.add(record);
-        return last >= 0 ? NEW : OLD;
+    private int extend(int tail, int op, int moment) {
+        return op == Candidates.PASS ? tail : trail.add(tail, op, moment);
     }
 
-    private int last;
+    private boolean isPostponedDue() {
+        Postponed latest = postponed.peek();
+        return latest != null
+                && (depth == 0 || moment(visited.head(configuration[depth - 1])) + patience < latest.moment);
+    }
+
+    /** The operation that a candidate stands for. An optional one is counted as used in {@code record}. */
+    private int operation(int candidate) {
+        if (candidate >= 0) {
+            return candidate;
+        }
+        int used = (int) record[1];
+        record[1] = usage.plus(used, ~candidate);
+        return optionals.members[~candidate][usage.used(used, ~candidate)];
+    }
+
+    /** Lets {@code op} take effect in {@code record}; true if that completes the history. */
+    private boolean apply(int op) {
+        int moment = moment();
+        window.moveTo(moment);
+        if (op == Candidates.PASS) {
+            window.forget(record, ~h.events[moment]);
+            return settle(moment + 1, (int) record[0], (int) record[1]);
+        }
+        window.apply(op, record);
+        window.observe(h.effect[op], record);
+        return settle(moment, h.effect[op], (int) record[1]);
+    }
+
+    private static int moment(long head) {
+        return (int) (head >>> 32);
+    }
 
     private int moment() {
-        return (int) (record[0] >>> 32);
+        return moment(record[0]);
     }
 
     /**
@@ -185,55 +221,52 @@ public final class GuidedSearch {
         return at == h.events.length;
     }
 
-    private void push(int candidate) {
+    /** Goes on from the new configuration in {@code record}, without its spare candidates. */
+    private void enter(int number, int tail) {
+        int from = push(number, tail);
+        if (h.events.length - moment() > NEAR_THE_END * patience && candidates.remove(from, Candidates.Kind.SPARE)) {
+            postponed.add(new Postponed(moment(), number, tail));
+            if (postponed.size() > postponedReserved) {
+                postponedReserved += POSTPONED_BATCH;
+                budget.reserve((long) POSTPONED_BATCH * BYTES_PER_POSTPONED);
+            }
+        }
+        int completing = ~h.events[moment()];
+        if (window.met(record, completing)) {
+            candidates.pass(from, completing);
+        }
+    }
+
+    private void resume(Postponed rest) {
+        visited.read(rest.configuration, record);
+        candidates.remove(push(rest.configuration, rest.tail), Candidates.Kind.CERTAIN);
+    }
+
+    /** Adds a level with all candidates of the configuration in {@code record}, and returns where they begin. */
+    private int push(int number, int tail) {
         if (depth == configuration.length) {
-            budget.reserveDoubling(20L * depth);
+            budget.reserveDoubling(16L * depth);
             configuration = Arrays.copyOf(configuration, 2 * depth);
-            taken = Arrays.copyOf(taken, 2 * depth);
-            moments = Arrays.copyOf(moments, 2 * depth);
+            tails = Arrays.copyOf(tails, 2 * depth);
             firstCandidate = Arrays.copyOf(firstCandidate, 2 * depth);
             nextCandidate = Arrays.copyOf(nextCandidate, 2 * depth);
         }
-        if (depth == 0) {
-            last = visited.add(record);
-        }
-        configuration[depth] = last;
-        taken[depth] = candidate;
-        moments[depth] = moment();
-        firstCandidate[depth] = candidates.size();
-        nextCandidate[depth] = candidates.size();
-        depth++;
+        int from = candidates.size();
+        configuration[depth] = number;
+        tails[depth] = tail;
+        firstCandidate[depth] = from;
+        nextCandidate[depth++] = from;
         window.moveTo(moment());
-        int completing = ~h.events[moment()];
-        candidates.push((int) record[0], record, (int) record[1], moment(), completing);
-        if (window.met(record, completing)) {
-            candidates.pass(firstCandidate[depth - 1], completing);
-        }
+        candidates.push((int) record[0], record, (int) record[1], moment(), ~h.events[moment()]);
         // Ahead of the stack, which doubles when it is full.
         while (2L * candidates.size() > candidatesReserved) {
             budget.reserveDoubling(Integer.BYTES * candidatesReserved);
             candidatesReserved *= 2;
         }
+        return from;
     }
 
-    /** The operations along the path and then {@code lastTaken}; optional ones as members of their classes. */
-    private int[] path(int lastTaken) {
-        int[] order = new int[depth];
-        int[] when = new int[depth];
-        int length = 0;
-        int[] usedOf = new int[optionals.count];
-        for (int level = 1; level <= depth; level++) {
-            int candidate = level == depth ? lastTaken : taken[level];
-            if (candidate != Candidates.PASS) {
-                when[length] = moments[level - 1];
-                order[length++] = candidate >= 0 ? candidate : member(~candidate, usedOf);
-            }
-        }
-        return new HiddenWrites(problem, lastUse).order(Arrays.copyOf(order, length), when);
-    }
-
-    /** A class whose uses R6 forgot is never used again, so counting along the path gives the members that were used. */
-    private int member(int id, int[] usedOf) {
-        return optionals.members[id][usedOf[id]++];
+    private int[] order(int tail) {
+        return new HiddenWrites(problem, lastUse).order(trail.path(tail), trail.moments(tail));
     }
 }

@@ -44,6 +44,24 @@ public final class IndeterminateCounts {
         return 0;
     }
 
+    /** Whether {@code number} has used no more of any class than {@code other}. */
+    boolean noMore(int number, int other) {
+        if (number == other) {
+            return true;
+        }
+        int[] less = byNumber[number];
+        int[] more = byNumber[other];
+        for (int i = 0, j = 0; i < less.length; i += 2) {
+            while (j < more.length && more[j] < less[i]) {
+                j += 2;
+            }
+            if (j == more.length || more[j] != less[i] || more[j + 1] < less[i + 1]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** {@code number} and one more of class {@code id}. */
     public int plus(int number, int id) {
         int[] pairs = byNumber[number];

@@ -8,10 +8,14 @@ import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.Overwritten;
 import dev.minos.checker.internal.zones.Exactness;
 import dev.minos.checker.internal.zones.Zones;
+import java.util.stream.IntStream;
 
 /** Asks every engine about a history and compares what they say with the oracle. Counts what it has seen. */
 public final class AllEngines {
     private static final SearchBudget UNLIMITED = SearchBudget.unlimited();
+
+    private static final int[] NONE = {};
+    private static final int[] SHORT_PATIENCES = {0, 3};
 
     long linearizable;
     long violated;
@@ -29,6 +33,10 @@ public final class AllEngines {
     public boolean check(KeyHistory history) {
         boolean truth = BruteForce.linearizable(history, UNLIMITED);
         agree("guided search", history, GuidedSearch.decide(history, new int[0], UNLIMITED), truth);
+        // These histories are too short for the usual patience to run out.
+        for (int patience : IntStream.range(0, history.size).allMatch(history::required) ? NONE : SHORT_PATIENCES) {
+            agree("impatient search", history, GuidedSearch.decide(history, NONE, patience, UNLIMITED), truth);
+        }
         agree("frontier search", history, FrontierSearch.decide(history, 1_000_000, UNLIMITED), truth);
         if (Overwritten.refutes(history)) {
             agree("overwritten", history, Overwritten.decide(history), truth);
