@@ -27,9 +27,8 @@ final class CsvCells {
     private CsvCells() {}
 
     static @Nullable Object value(Row row, Column column) {
-        String text = row.text(column);
         try {
-            return text == null ? null : value(text);
+            return row.typed(column, CsvCells::value);
         } catch (IllegalArgumentException e) {
             throw row.bad(column, String.valueOf(e.getMessage()));
         }
@@ -96,6 +95,9 @@ final class CsvCells {
         }
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
             return Boolean.valueOf(text);
+        }
+        if (text.charAt(0) > '9') {
+            return text;
         }
         Matcher whole = WHOLE.matcher(text);
         if (whole.matches()) {

@@ -2,8 +2,6 @@ package dev.minos.history.internal.rows;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
-import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
@@ -30,7 +28,7 @@ public final class CsvTable {
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
     private static final int MOST_TITLE_LINES = 100;
     private static final int LONGEST_HEADER = 1 << 14;
-    private static final int MOST_COLUMNS = 16_384;
+
     /** Appended to the input. FastCSV lets an unclosed quote take in the rest of the file, and then this is missing. */
     private static final String LAST_LINE = "\u0000end";
 
@@ -93,6 +91,15 @@ public final class CsvTable {
                         .isOfOperations();
     }
 
+    /** Whether the first line names all the columns that a table needs. */
+    public static boolean startsWithHeader(String sample) {
+        String first = sample.lines().findFirst().orElse("");
+        return first.length() <= LONGEST_HEADER
+                && SEPARATORS.stream()
+                        .anyMatch(mark ->
+                                first.indexOf(mark) >= 0 && split(first, mark).isComplete());
+    }
+
     private static Header split(String line, char separator) {
         return new Header(Arrays.asList(line.split(Pattern.quote(String.valueOf(separator)), -1)));
     }
@@ -129,45 +136,36 @@ public final class CsvTable {
     }
 
     private Table read(RecordReader text) {
-        // The reader's limit is reached before these.
+        CsvRecords records = new CsvRecords();
+        // The reader's limit is reached before this one.
         int roomy = Limits.RECORD_LENGTH + (1 << 16);
-        CsvReader<CsvRecord> csv = CsvReader.builder()
+        CsvReader<Cell[]> csv = CsvReader.builder()
                 .fieldSeparator(layout.separator())
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .skipEmptyLines(false)
                 .trimWhitespacesAroundQuotes(layout.separator() != '\t')
                 .maxBufferSize(roomy)
-                .build(
-                        CsvRecordHandler.of(limits ->
-                                limits.maxRecordSize(roomy).maxFieldSize(roomy).maxFields(MOST_COLUMNS)),
-                        text);
+                .build(records, text);
         csv.skipLines(layout.titleLines());
         long next = layout.titleLines() + 1L;
         try {
-            for (CsvRecord record : csv) {
-                String lastCell = record.getField(record.getFieldCount() - 1);
-                if (lastCell.equals(LAST_LINE)) {
-                    return finish();
-                }
-                if (lastCell.endsWith(LAST_LINE)) {
+            for (Cell[] record : csv) {
+                Cell last = record[record.length - 1];
+                if (last.whole == Cell.NOT_WHOLE && last.content() instanceof String end && end.endsWith(LAST_LINE)) {
+                    if (end.equals(LAST_LINE)) {
+                        return finish();
+                    }
                     break;
                 }
-                add(next, record.getFields());
-                next += 1
-                        + record.getFields().stream()
-                                .mapToLong(CsvTable::lineEnds)
-                                .sum();
+                add(next, records.isPadded() ? Padding.trimmed(record) : record, record);
+                next += 1 + records.lineEnds();
                 text.startRecord(next);
             }
         } catch (CsvParseException e) {
             throw malformed(e, next);
         }
         throw new BadInput(next, "a quote is opened and never closed");
-    }
-
-    private static long lineEnds(String cell) {
-        return cell.indexOf('\n') < 0 ? 0 : cell.chars().filter(c -> c == '\n').count();
     }
 
     private static BadInput malformed(CsvParseException e, long line) {
@@ -181,38 +179,21 @@ public final class CsvTable {
         return new BadInput(
                 line,
                 String.valueOf(cause.getMessage()).contains("fields")
-                        ? "a row has more cells than the limit of " + MOST_COLUMNS
+                        ? "a row has more cells than the limit of " + CsvRecords.MOST_COLUMNS
                         : "text follows a closing quote; write a quote inside a quoted cell twice (\"\")");
     }
 
-    private static String trimmed(String cell) {
-        int from = 0;
-        int to = cell.length();
-        while (from < to && isPadding(cell.charAt(from))) {
-            from++;
-        }
-        while (from < to && isPadding(cell.charAt(to - 1))) {
-            to--;
-        }
-        return cell.substring(from, to);
-    }
-
-    private static boolean isPadding(char c) {
-        return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '\uFEFF';
-    }
-
-    private void add(long line, List<String> fields) {
-        List<String> cells = fields.stream().map(CsvTable::trimmed).toList();
+    private void add(long line, Cell[] cells, Cell[] untrimmed) {
         Header names = header;
         if (names == null) {
-            header = header(line, cells);
+            header = header(line, Arrays.stream(cells).map(Cell::text).toList());
             return;
         }
-        if (cells.stream().allMatch(cell -> RULE.matcher(cell).matches()) || cells.equals(names.names())) {
+        if (isRule(cells) || repeats(names.names(), cells)) {
             return;
         }
-        Row row = new Row(line, names, new ArrayList<>(cells));
-        if (cells.get(0).startsWith("#")) {
+        Row row = new Row(line, names, cells);
+        if (cells[0].whole == Cell.NOT_WHOLE && cells[0].text().startsWith("#")) {
             if (hasDigit(row.text(Column.START))) {
                 throw new BadInput(
                         line, "a row starts with #; delete the row if it is commented out, otherwise remove the #");
@@ -220,28 +201,46 @@ public final class CsvTable {
         } else if (table.rows().isEmpty() && isUnits(row)) {
             table.unit(row.word(Column.START));
         } else {
-            checkWidth(line, cells, names.names().size());
-            if (mapping == null) {
-                padding.add(row, fields);
-                table.add(row);
+            checkWidth(row);
+            if (mapping != null) {
+                addMapped(mapping, row, untrimmed);
+            } else if (cells == untrimmed) {
+                table.addShared(row);
             } else {
-                addMapped(mapping, row, fields);
+                padding.add(row, untrimmed);
+                table.add(row);
             }
         }
     }
 
-    private void addMapped(Mapping by, Row row, List<String> untrimmed) {
+    private static boolean isRule(Cell[] cells) {
+        for (Cell cell : cells) {
+            if (cell.whole != Cell.NOT_WHOLE || !cell.word().isEmpty()) {
+                return false;
+            }
+        }
+        return Arrays.stream(cells).allMatch(cell -> RULE.matcher(cell.text()).matches());
+    }
+
+    private static boolean repeats(List<String> names, Cell[] cells) {
+        int same = 0;
+        while (same < cells.length && same < names.size() && cells[same].text().equals(names.get(same))) {
+            same++;
+        }
+        return same == cells.length && same == names.size();
+    }
+
+    private void addMapped(Mapping by, Row row, Cell[] untrimmed) {
         Map<String, @Nullable Object> named = new LinkedHashMap<>();
         for (int at = 0; at < row.header().names().size(); at++) {
-            named.put(
-                    row.header().names().get(at),
-                    at < untrimmed.size() && !untrimmed.get(at).isEmpty() ? untrimmed.get(at) : null);
+            Object content = at < untrimmed.length ? untrimmed[at].content() : null;
+            named.put(row.header().names().get(at), "".equals(content) ? null : content);
         }
         Map<String, @Nullable Object> fields = by.apply(row.line(), named);
         if (fields != null) {
-            Row mapped = new Row(row.line(), by.header(fields), new ArrayList<>(fields.values()));
-            mapped.cells().replaceAll(cell -> cell instanceof String text ? trimmed(text) : cell);
-            padding.add(mapped, new ArrayList<>(fields.values()));
+            Row padded = new Row(row.line(), by.header(fields), new ArrayList<>(fields.values()));
+            Row mapped = new Row(row.line(), padded.header(), Padding.trimmed(padded.cells));
+            padding.add(mapped, padded.cells);
             table.add(mapped);
         }
     }
@@ -261,22 +260,25 @@ public final class CsvTable {
 
     private static boolean isUnits(Row row) {
         return Header.unitExponent(row.word(Column.START)) >= 0
-                || (row.word(Column.F).isEmpty() && row.cells().stream().noneMatch(cell -> hasDigit((String) cell)));
+                || (row.word(Column.F).isEmpty() && Arrays.stream(row.cells).noneMatch(cell -> hasDigit(cell.text())));
     }
 
     private static boolean hasDigit(@Nullable String cell) {
         return cell != null && cell.chars().anyMatch(Character::isDigit);
     }
 
-    private void checkWidth(long line, List<String> cells, int width) {
-        if (cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())) {
-            throw new BadInput(
-                    line,
-                    "the row has " + cells.size() + " cells and the header " + width
-                            + "; put a cell that contains the separator in double quotes");
+    private void checkWidth(Row row) {
+        int width = row.header().names().size();
+        for (int at = width; at < row.cells.length; at++) {
+            if (!row.cells[at].text().isEmpty()) {
+                throw new BadInput(
+                        row.line(),
+                        "the row has " + row.cells.length + " cells and the header " + width
+                                + "; put a cell that contains the separator in double quotes");
+            }
         }
-        if (header != null && cells.size() <= header.position(Column.END) && shortRows++ == 0) {
-            firstShortRow = line;
+        if (row.cells.length <= row.header().position(Column.END) && shortRows++ == 0) {
+            firstShortRow = row.line();
         }
     }
 

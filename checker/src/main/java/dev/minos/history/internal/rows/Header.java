@@ -2,11 +2,10 @@ package dev.minos.history.internal.rows;
 
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,9 @@ public final class Header {
             List.of(Column.PROCESS, Column.F, Column.KEY, Column.VALUE, Column.START, Column.END);
 
     private final List<String> names;
-    private final Map<Column, Integer> positions = new EnumMap<>(Column.class);
+    /** By the ordinal of the column; -1 if it is absent. */
+    private final int[] positions = new int[Column.values().length];
+
     private final List<String> ignored = new ArrayList<>();
     /** The positions of all columns of errors, such as a code and a message, in order of preference. */
     final List<Integer> errors = new ArrayList<>();
@@ -37,11 +38,12 @@ public final class Header {
         this.names = List.copyOf(names);
         List<String> plain = names.stream().map(Header::plain).toList();
         List<String> stems = new ArrayList<>(plain.stream().map(Header::stem).toList());
+        Arrays.fill(positions, -1);
         for (Column column : Column.values()) {
             for (String name : column.names()) {
                 int at = stems.indexOf(name);
                 if (at >= 0) {
-                    positions.putIfAbsent(column, at);
+                    positions[column.ordinal()] = has(column) ? position(column) : at;
                     stems.set(at, "");
                     repeated = Collections.frequency(plain, plain.get(at)) > 1 ? names.get(at) : repeated;
                     if (column != Column.ERROR) {
@@ -60,7 +62,10 @@ public final class Header {
 
     /** The column of this name; null if there is none. */
     public static @Nullable Column columnOf(String name) {
-        return new Header(List.of(name)).positions.keySet().stream().findFirst().orElse(null);
+        return Arrays.stream(Column.values())
+                .filter(new Header(List.of(name))::has)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The lower-case letters and digits of a name or keyword. */
@@ -105,7 +110,7 @@ public final class Header {
     }
 
     public boolean has(Column column) {
-        return positions.containsKey(column);
+        return position(column) >= 0;
     }
 
     /** Whether it has the columns that every table needs. */
@@ -120,7 +125,7 @@ public final class Header {
 
     /** From 0; -1 if the column is absent. */
     public int position(Column column) {
-        return positions.getOrDefault(column, -1);
+        return positions[column.ordinal()];
     }
 
     /** The column's name in the file. */
@@ -134,7 +139,7 @@ public final class Header {
 
     /** How many columns were recognized. */
     int known() {
-        return positions.size();
+        return (int) Arrays.stream(positions).filter(at -> at >= 0).count();
     }
 
     /** The names that were not. */

@@ -10,12 +10,12 @@ import java.util.Set;
 
 /** The rows of one file, in the file's order. One thread. */
 public final class Table {
-    /** All rows are in memory until they are sorted, so the cells that repeat share their strings. */
+    /** All rows are in memory until they are sorted, so they share the cells that repeat. */
     private static final List<Column> REPEATING = List.of(Column.PROCESS, Column.F, Column.KEY, Column.OUTCOME);
 
     private static final int MOST_SHARED = 1 << 16;
 
-    private final Map<String, String> shared = new HashMap<>();
+    private final Map<String, Cell> shared = new HashMap<>();
     private final List<Row> rows = new ArrayList<>();
     private final Set<Header> headers = new LinkedHashSet<>();
     private final List<String> notes = new ArrayList<>();
@@ -27,16 +27,24 @@ public final class Table {
         this.likelyDecimalMark = likelyDecimalMark;
     }
 
-    /** Takes the row over; its list of cells must be mutable. */
+    /** Takes the row over. */
     public void add(Row row) {
         for (Column column : REPEATING) {
             if (row.get(column) instanceof String text) {
-                String same = shared.size() < MOST_SHARED ? shared.putIfAbsent(text, text) : shared.get(text);
-                row.cells().set(row.header().position(column), same == null ? text : same);
+                int at = row.header().position(column);
+                Cell same = shared.size() < MOST_SHARED ? shared.putIfAbsent(text, row.cells[at]) : shared.get(text);
+                row.cells[at] = same == null ? row.cells[at] : same;
             }
         }
+        addShared(row);
+    }
+
+    /** The same for a row that shares its cells already. */
+    void addShared(Row row) {
+        if (rows.isEmpty() || rows.get(rows.size() - 1).header() != row.header()) {
+            headers.add(row.header());
+        }
         rows.add(row);
-        headers.add(row.header());
     }
 
     /** Adds the rows of another file, whose lines are counted on after {@code linesBefore}. */
@@ -46,7 +54,7 @@ public final class Table {
             throw new BadInput(1, "the times have another unit than in the files before; use one for all");
         }
         unitExponent = Math.max(unitExponent, other.unitExponent);
-        other.rows.forEach(row -> add(new Row(linesBefore + row.line(), row.header(), row.cells())));
+        other.rows.forEach(row -> addShared(new Row(linesBefore + row.line(), row.header(), row.cells)));
         notes.addAll(other.notes);
     }
 

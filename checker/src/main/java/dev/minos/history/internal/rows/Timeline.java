@@ -26,6 +26,9 @@ public final class Timeline {
     private static final BigDecimal MOST_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private final List<Row> rows;
+    /** If this is not null, {@link #texts} and {@link #times} are empty. */
+    private final @Nullable WholeTimes whole;
+
     private final @Nullable String[] texts;
     private final @Nullable BigDecimal[] times;
     private final long unitNanos;
@@ -34,15 +37,16 @@ public final class Timeline {
     /** Refuses a time that is malformed, ambiguous or before its start with a {@link BadInput}. */
     public Timeline(Table table, @Nullable TimeUnit stated) {
         rows = table.rows();
-        texts = texts(rows);
-        IsoTime first = rows.isEmpty() ? null : IsoTime.parse(Objects.requireNonNull(texts[0]));
+        whole = WholeTimes.of(rows);
+        texts = texts(whole == null ? rows : List.of());
+        IsoTime first = texts.length == 0 ? null : IsoTime.parse(Objects.requireNonNull(texts[0]));
         times = first == null ? numbers(Notation.of(table.likelyDecimalMark())) : instants(first.kind());
         int named = first == null ? table.unitExponent() : 9;
         unitNanos = named >= 0 ? (long) Math.pow(10, named) : stated == null ? -1 : stated.toNanos(1);
         if (first == null && stated != null && stated.toNanos(1) != unitNanos && !rows.isEmpty()) {
             throw bad(0, "the file names another unit than --time-unit");
         }
-        order = sorted(times);
+        order = whole == null ? sorted(times) : whole.sorted();
         if (first != null && first.kind() == IsoTime.Kind.TIME_OF_DAY) {
             refuseMidnight();
         }
@@ -62,12 +66,19 @@ public final class Timeline {
     }
 
     public boolean hasEnd(int row) {
-        return times[2 * row + 1] != null;
+        return hasTime(2 * row + 1);
+    }
+
+    private boolean hasTime(int event) {
+        return whole == null ? times[event] != null : whole.has(event);
     }
 
     /** Nanoseconds since the first start; -1 if the event has no time or the times have no unit. */
     public long nanos(int event) {
-        return unitNanos < 0 || times[event] == null ? -1 : nanos(time(event).subtract(time(order[0])), unitNanos);
+        if (unitNanos < 0 || !hasTime(event)) {
+            return -1;
+        }
+        return whole == null ? nanos(time(event).subtract(time(order[0])), unitNanos) : whole.nanos(event, unitNanos);
     }
 
     /** -1 if the time is negative or too large. */
@@ -80,14 +91,20 @@ public final class Timeline {
         @Nullable String[] texts = new String[2 * rows.size()];
         for (int r = 0; r < rows.size(); r++) {
             Row row = rows.get(r);
-            String end = row.text(Column.END);
+
             texts[2 * r] = row.text(Column.START);
-            texts[2 * r + 1] = end == null || NO_TIME.matcher(end).matches() ? null : end;
+            texts[2 * r + 1] = end(row);
             if (texts[2 * r] == null) {
                 throw row.bad(Column.START, "every operation needs a start time");
             }
         }
         return texts;
+    }
+
+    /** Null if the row has none. */
+    static @Nullable String end(Row row) {
+        String end = row.text(Column.END);
+        return end == null || NO_TIME.matcher(end).matches() ? null : end;
     }
 
     private @Nullable BigDecimal[] instants(IsoTime.Kind kind) {
