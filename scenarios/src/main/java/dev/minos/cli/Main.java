@@ -196,7 +196,8 @@ public final class Main implements Runnable {
                     ? List.of("kv put")
                     : Suggestion.closest(word, word.startsWith("-") ? Set.of() : commands)
                             .map(List::of)
-                            .orElseGet(unmatched::getSuggestions);
+                            // A method reference to picocli's exception would keep it out of the class archive.
+                            .orElse(unmatched.getSuggestions());
             text = (word.startsWith("-") ? "There is no option '" : "'") + word + "'"
                     + (word.startsWith("-") ? "" : " is not expected here")
                     + (near.isEmpty() ? "" : "; did you mean '" + near.get(0) + "'?");

@@ -83,7 +83,9 @@ public final class FormatDetection {
         if (JepsenLineReader.isText(sample)) {
             return Format.JEPSEN_TXT;
         }
-        if (JepsenLineReader.isLog(sample)) {
+        // A log may start with anything, so all of the sample is searched, unless its first line is the header of a
+        // table.
+        if (!CsvTable.startsWithHeader(sample) && JepsenLineReader.isLog(sample)) {
             return Format.JEPSEN_LOG;
         }
         return CsvTable.layout(sample) == null ? null : Format.CSV;

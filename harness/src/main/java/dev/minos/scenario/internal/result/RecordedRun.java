@@ -68,7 +68,8 @@ public final class RecordedRun {
             return Files.isRegularFile(files.run());
         }
         try {
-            return RunInfo.read(path).isOurs();
+            // RunInfo loads the workloads and YAML, which takes longer than the check of a short history.
+            return Files.isRegularFile(files.run()) && RunInfo.read(path).isOurs();
         } catch (HistoryFormatException | IllegalArgumentException foreign) {
             return Files.exists(files.verdict()) && hasVerdict(path);
         }

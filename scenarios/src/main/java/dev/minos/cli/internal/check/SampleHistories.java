@@ -64,6 +64,17 @@ public final class SampleHistories {
              {"type":"ok","value":[["r",1,1]]}]
             """;
 
+    private static final String ROWS = """
+            client,op,key,expected,value,output,start,end,status
+            0,write,a,,1,,0,30,ok
+            1,cas,a,1,2,true,10,40,ok
+            2,write,a,,1,,20,,info
+            0,cas,a,2,3,false,50,60,ok
+            1,read,a,,,1,70,80,ok
+            0,write,b,,1,,70,80,ok
+            0,read,c,,,,90,100,ok
+            """;
+
     private SampleHistories() {}
 
     /** Creates the directory, and returns it. */
@@ -82,7 +93,8 @@ public final class SampleHistories {
                 WRITE_SKEW,
                 BLIND_WRITES,
                 faults + REPEATED_VALUES.replace("LAST", "3"),
-                faults + REPEATED_VALUES.replace("LAST", "nil"));
+                faults + REPEATED_VALUES.replace("LAST", "nil"),
+                ROWS);
         for (int i = 0; i < texts.size(); i++) {
             Files.writeString(directory.resolve(i + ".log"), texts.get(i));
         }
