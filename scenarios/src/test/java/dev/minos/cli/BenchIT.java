@@ -92,12 +92,19 @@ final class BenchIT {
                         + System.getProperty("java.class.path") + "' dev.minos.cli.Main \"$@\"");
         SampleHistories.writeTo(home.resolve("test_data/jepsen"));
         Path peer = program(home.resolve("peer"), "test -d test_data");
-        List<String> words = List.of("commands", "--rounds=1", "--porcupine=" + peer);
+        Path history = home.resolve("test_data/jepsen/9.log");
+        Path other = program(home.resolve("other"), "grep -q cas \"$1\"");
+        List<String> words =
+                List.of("commands", "--rounds=1", "--porcupine=" + peer, "--history=" + history, "--peer=" + other);
         System.setProperty("minos.installation", home.toString());
         try {
             String table = bench(words);
             Pattern row = Pattern.compile("\\| [\\d,]+ ms \\| [\\w ]+: [\\d,]+ ms \\| [\\d.]+ \\| at most");
             assertEquals(4, row.matcher(table).results().count(), table);
+
+            Pattern ofHistory =
+                    Pattern.compile("\\| check: 9.log \\| [\\d,]+ ms \\| other: [\\d,]+ ms \\| [\\d.]+ \\|");
+            assertTrue(ofHistory.matcher(table).find(), table);
 
             program(peer, "echo broken; exit 1");
             String failure = String.valueOf(

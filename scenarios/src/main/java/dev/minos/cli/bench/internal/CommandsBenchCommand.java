@@ -10,6 +10,8 @@ import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,6 +27,18 @@ public final class CommandsBenchCommand extends Subcommand {
             paramLabel = "FILE",
             description = "Porcupine's compiled test program, in the directory that has its test_data.")
     private @Nullable Path porcupine;
+
+    @Option(
+            names = "--history",
+            paramLabel = "FILE",
+            description = "A linearizable history whose check is timed too. Repeatable; needs --peer.")
+    private List<Path> histories = new ArrayList<>();
+
+    @Option(
+            names = "--peer",
+            paramLabel = "PROGRAM",
+            description = "Another checker, which takes one such file as its argument and exits with 0.")
+    private @Nullable Path peer;
 
     @Option(
             names = "--rounds",
@@ -44,8 +58,15 @@ public final class CommandsBenchCommand extends Subcommand {
             throw new UsageException("--rounds expects at least 1.");
         }
         OptionValues.requireDirectory(below);
-        if (porcupine != null && !(Files.isRegularFile(porcupine) && Files.isExecutable(porcupine))) {
-            throw new UsageException("--porcupine: " + porcupine + " is not a program.");
+        requireProgram("--porcupine", porcupine);
+        requireProgram("--peer", peer);
+        if (histories.isEmpty() != (peer == null)) {
+            throw new UsageException("--history and --peer need each other.");
+        }
+        for (Path history : histories) {
+            if (!Files.isRegularFile(history)) {
+                throw new UsageException("--history: there is no file " + history + ".");
+            }
         }
         if (porcupine != null && !Files.isDirectory(CommandTimes.etcdLogs(porcupine))) {
             throw new UsageException("--porcupine: there is no directory " + CommandTimes.etcdLogs(porcupine) + ".");
@@ -57,10 +78,19 @@ public final class CommandsBenchCommand extends Subcommand {
         try (BenchDirectory directory = BenchDirectory.below(below);
                 MinosCluster node = new MinosCluster(1, directory.path().toAbsolutePath(), new byte[0])) {
             node.start();
-            new CommandTimes(Launcher.in(Path.of(installation)), directory.path())
-                    .measure(NodeCommandLine.text(node.httpOf(node.nodes().get(0))), porcupine, rounds)
+            CommandTimes times = new CommandTimes(Launcher.in(Path.of(installation)), directory.path());
+            if (peer != null) {
+                times.compare(histories, peer);
+            }
+            times.measure(NodeCommandLine.text(node.httpOf(node.nodes().get(0))), porcupine, rounds)
                     .forEach(spec.commandLine().getOut()::println);
         }
         return ExitCode.AS_EXPECTED;
+    }
+
+    private static void requireProgram(String option, @Nullable Path file) {
+        if (file != null && !(Files.isRegularFile(file) && Files.isExecutable(file))) {
+            throw new UsageException(option + ": " + file + " is not a program.");
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Times short commands as whole processes. They take turns with their peers, because a machine's speed drifts. One thread. */
@@ -16,6 +17,8 @@ public final class CommandTimes {
     private final Launcher minos;
     private final Path directory;
     private final List<Timed> commands = new ArrayList<>();
+
+    private final List<Supplier<String>> comparisons = new ArrayList<>();
 
     private record Timed(
             Launcher launcher, List<String> arguments, Path directory, int exitCode, List<Double> millis) {}
@@ -29,6 +32,18 @@ public final class CommandTimes {
     /** Where Porcupine's test program reads its etcd logs. */
     public static Path etcdLogs(Path porcupine) {
         return porcupine.toAbsolutePath().resolveSibling("test_data/jepsen");
+    }
+
+    /** Adds a row for each linearizable history, which {@code peer} checks too. */
+    public void compare(List<Path> histories, Path peer) {
+        Launcher other = new Launcher(List.of(peer.toAbsolutePath().toString()));
+        for (Path history : histories) {
+            String file = history.toAbsolutePath().toString();
+            Timed ours = add(minos, directory, 0, "check", file);
+            Timed theirs = add(other, directory, 0, file);
+            comparisons.add(() -> row(
+                    "check: " + history.getFileName(), ours, String.valueOf(peer.getFileName()), theirs, Target.NONE));
+        }
     }
 
     /**
@@ -67,11 +82,13 @@ public final class CommandTimes {
         }
         List<String> lines = new ArrayList<>(Ratio.HEADER.lines().toList());
         if (logs != null && peer != null) {
-            lines.add(row("check: Porcupine's etcd logs", logs, "Porcupine", peer, 1));
+            lines.add(row("check: Porcupine's etcd logs", logs, "Porcupine", peer, Target.atMost(1)));
         }
-        lines.add(row("check: " + SMALL_OPERATIONS + " operations", small, "empty Java program", empty, 3));
-        lines.add(row("--version", version, "empty Java program", empty, 2));
-        lines.add(row("kv get", get, "empty Java program", empty, 4));
+        comparisons.forEach(comparison -> lines.add(comparison.get()));
+        lines.add(row(
+                "check: " + SMALL_OPERATIONS + " operations", small, "empty Java program", empty, Target.atMost(3)));
+        lines.add(row("--version", version, "empty Java program", empty, Target.atMost(2)));
+        lines.add(row("kv get", get, "empty Java program", empty, Target.atMost(4)));
         if (porcupine == null) {
             lines.add("Name Porcupine's test program with --porcupine to compare a check of its etcd logs.");
         }
@@ -94,15 +111,8 @@ public final class CommandTimes {
         return exit.wallTime().toNanos() / 1e6;
     }
 
-    private static String row(String name, Timed ours, String peerName, Timed peer, double most) {
-        return new Ratio(
-                        name,
-                        "%,.0f ms",
-                        new Spread(ours.millis),
-                        peerName,
-                        new Spread(peer.millis),
-                        Target.atMost(most))
-                .row();
+    private static String row(String name, Timed ours, String peerName, Timed peer, Target target) {
+        return new Ratio(name, "%,.0f ms", new Spread(ours.millis), peerName, new Spread(peer.millis), target).row();
     }
 
     /** As long as one of the etcd logs. Its writes overlap and repeat values, so it needs the search. */
