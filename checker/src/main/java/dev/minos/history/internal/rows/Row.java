@@ -39,6 +39,11 @@ public final class Row {
         return header;
     }
 
+    /** How many cells it has. */
+    public int width() {
+        return cells.length;
+    }
+
     private @Nullable Cell at(int position) {
         return position < 0 || position >= cells.length ? null : cells[position];
     }

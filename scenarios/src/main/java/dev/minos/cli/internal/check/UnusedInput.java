@@ -7,6 +7,7 @@ import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import dev.minos.scenario.internal.result.AnomalyText;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,11 +78,14 @@ final class UnusedInput {
             unused.add(new Unused(Kind.SHADOWED, field, what, List.of(field + "=" + field)));
         }
         if (report.hasIgnoredFields() && history.size() <= MAX_OPERATIONS) {
-            for (List<String> rules : report.source().guessFields()) {
+            for (List<String> rules : new GuessingReader(report.source()).guessFields()) {
                 if (!rules.isEmpty() && !rules.equals(NAMED)) {
                     unused.add(guessed(rules));
                 }
             }
+            // A model of the user's own knows what its empty string means.
+            unused.removeIf(
+                    each -> each.kind() == Kind.EMPTY_STRING && judge.models().isOwn());
         }
     }
 
