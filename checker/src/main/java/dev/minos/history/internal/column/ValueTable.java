@@ -30,6 +30,8 @@ public final class ValueTable {
 
     private static final byte LONG_SET = '#';
     private static final int FEWEST_NUMBERED = 32;
+    private static final int MOST_RECENT = 1 << 12;
+    private static final int LONGEST_RECENT = 16;
 
     /** The elements of all long lists and sets. */
     private @Nullable ValueTable elements;
@@ -45,6 +47,11 @@ public final class ValueTable {
     boolean isEdn;
     /** Open addressing: the upper half of the hash, then the value's number + 1; 0 is free. Empty in a frozen table. */
     private long[] slots;
+
+    /** Scalars that were interned lately, by their hash, and their numbers. Encoding one takes longer than finding it here. */
+    private @Nullable Object[] recent = new Object[16];
+
+    private int[] recentIds = new int[16];
 
     public ValueTable() {
         longStrings = new LongStrings();
@@ -139,6 +146,25 @@ public final class ValueTable {
         if (value == null) {
             return Values.NULL;
         }
+        if (!(value instanceof String text ? text.length() <= LONGEST_RECENT : value instanceof Long || value instanceof Boolean)) {
+            return internEncoding(value);
+        }
+        int at = value.hashCode() & recent.length - 1;
+        if (value.equals(recent[at])) {
+            return recentIds[at];
+        }
+        int id = internEncoding(value);
+        if (2 * size > recent.length && recent.length < MOST_RECENT) {
+            recent = new Object[4 * recent.length];
+            recentIds = new int[recent.length];
+        } else {
+            recent[at] = value;
+            recentIds[at] = id;
+        }
+        return id;
+    }
+
+    private int internEncoding(Object value) {
         if (value instanceof String s && copyIfShortAscii(s)) {
             return intern(ValueCodec.STRING, scratch, 0, s.length());
         }

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import java.util.HashMap;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
@@ -39,6 +40,10 @@ public final class RowHistory {
         CSV
     }
 
+    /** A function as it is written, and its standard name, by which the cells of a row are told apart. */
+    private record Name(String written, String standard, boolean isQuery) {}
+
+    private final Map<@Nullable String, Name> names = new HashMap<>();
     private final HistoryDraft to = new HistoryDraft();
     private final List<Row> rows;
     private final Cells cells;
@@ -90,18 +95,17 @@ public final class RowHistory {
 
     private boolean writesItsKey(Row row) {
         String f = f(row);
-        if (Functions.QUERIES.contains(f) || IndependentValue.of(f, cell(row, Column.VALUE)) == null) {
+        if (name(row).isQuery || IndependentValue.of(f, cell(row, Column.VALUE)) == null) {
             return false;
         }
-        Object value = value(row, f);
-        boolean hasBoth = f.equals(Operation.CAS) && !row.header().has(Column.EXPECTED);
+        Object value = value(row, name(row)); boolean hasBoth = f.equals(Operation.CAS) && !row.header().has(Column.EXPECTED);
         Object written = hasBoth && value instanceof List<?> both && both.size() == 2 ? both.get(1) : value;
         return withItsKey(row, written) != null;
     }
 
     private boolean hasBareOutput(Row row) {
         Object output =
-                Functions.QUERIES.contains(f(row)) && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
+                name(row).isQuery && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
         return output != null && withItsKey(row, output) == null;
     }
 
@@ -176,15 +180,11 @@ public final class RowHistory {
     private void invoke(int r, Row row) {
         int lane = freeLanes.isEmpty() ? lanes++ : freeLanes.pop();
         laneOfRow[r] = lane;
-        String f = f(row);
-        Object key = key(row);
-        Object value = value(row, f);
+        Name f = name(row); Object key = key(row); Object value = value(row, f);
         to.columns.hasIgnoredFields |= !row.header().ignored().isEmpty() || value instanceof Map;
         int position = to.events();
         to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
-        String name = writtenF(row);
-        if (!f.equals(Operation.CAS)) {
-            to.invokeWhole(lane, name, key, !hasOutputs && Functions.QUERIES.contains(f) ? null : value);
+        String name = f.written; if (!f.standard.equals(Operation.CAS)) { to.invokeWhole(lane, name, key, !hasOutputs && f.isQuery ? null : value);
         } else if (row.header().has(Column.EXPECTED)) {
             to.invokePair(lane, name, key, cell(row, Column.EXPECTED), value);
         } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value)
@@ -226,19 +226,19 @@ public final class RowHistory {
     }
 
     private @Nullable Object result(Row row) {
-        String f = f(row);
-        Object result = hasOutputs ? cell(row, output) : mayReturnValue(f) ? value(row, f) : null;
-        if (!hasOutputs && result != null && !Functions.KNOWN.contains(f)) {
-            ambiguous.add(f);
+        Name f = name(row);
+        Object result = hasOutputs ? cell(row, output) : mayReturnValue(f.standard) ? value(row, f) : null;
+        if (!hasOutputs && result != null && !Functions.KNOWN.contains(f.standard)) {
+            ambiguous.add(f.standard);
         }
         IndependentValue pair = hasOutputs && outputsRepeatKeys ? withItsKey(row, result) : null;
         if (pair != null) {
             result = pair.value();
-            if (Functions.QUERIES.contains(f)) {
+            if (f.isQuery) {
                 to.traits.add(Trait.EMPTY_READS);
             }
         }
-        boolean readsEmptyText = Functions.QUERIES.contains(f) && "".equals(result == null ? value(row, f) : result);
+        boolean readsEmptyText = f.isQuery && "".equals(result == null ? value(row, f) : result);
         to.columns.hasIgnoredFields |= result instanceof Map || readsEmptyText;
         return result;
     }
@@ -248,17 +248,23 @@ public final class RowHistory {
         return !Functions.repeatsArgument(f) && !f.startsWith("put") && !INSERTIONS.contains(f);
     }
 
-    private static String writtenF(Row row) {
+    private Name name(Row row) {
         String text = row.text(Column.F);
-        if (text == null || text.equalsIgnoreCase("ok")) {
-            throw row.bad(Column.F, "expected a function: read, write, cas, …");
+        Name name = names.get(text);
+        if (name == null) {
+            if (text == null || text.equalsIgnoreCase("ok")) {
+                throw row.bad(Column.F, "expected a function: read, write, cas, …");
+            }
+            String written = text.startsWith(":") ? text.substring(1) : text;
+            String standard = Functions.standard(written).intern();
+            name = new Name(written, standard, Functions.QUERIES.contains(standard));
+            names.put(text, name);
         }
-        return text.startsWith(":") ? text.substring(1) : text;
+        return name;
     }
 
-    /** The standard name, by which the cells of a row are told apart. */
-    private static String f(Row row) {
-        return Functions.standard(writtenF(row));
+    private String f(Row row) {
+        return name(row).standard;
     }
 
     private boolean mayHaveFailed(Row row) {
@@ -299,11 +305,13 @@ public final class RowHistory {
         return isKeyInValue(row) ? independent(row, f(row)).key() : cell(row, Column.KEY);
     }
 
-    private @Nullable Object value(Row row, String f) {
-        Object value = isKeyInValue(row) ? independent(row, f).value() : cell(row, Column.VALUE);
-        Object replacement = Functions.QUERIES.contains(f) ? null : cell(row, Column.NEW);
-        boolean isCasInColumns = f.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
-        return replacement != null && (value == null || isCasInColumns) ? replacement : value;
+    private @Nullable Object value(Row row, Name f) { Object value = isKeyInValue(row) ? independent(row, f.standard).value() : cell(row, Column.VALUE);
+        Object replacement = f.isQuery ? null : cell(row, Column.NEW);
+        if (replacement == null) {
+            return value;
+        }
+        boolean isCasInColumns = f.standard.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
+        return value == null || isCasInColumns ? replacement : value;
     }
 
     private boolean isKeyInValue(Row row) {
@@ -319,7 +327,6 @@ public final class RowHistory {
             boolean isText = hasBrackets && String.valueOf(row.get(column)).startsWith("[");
             return CsvCells.spelled(row, column, isText);
         }
-        Object cell = row.get(column);
-        return cells == Cells.CSV && cell instanceof String ? CsvCells.value(row, column) : cell;
+        return cells == Cells.CSV ? CsvCells.value(row, column) : row.get(column);
     }
 }

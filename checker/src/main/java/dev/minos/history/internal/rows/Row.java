@@ -102,7 +102,7 @@ public final class Row {
     }
 
     public boolean isAppend() {
-        String f = text(Column.F);
+        String f = word(Column.F).equals("append") ? text(Column.F) : null;
         return "append".equalsIgnoreCase(f) || ":append".equalsIgnoreCase(f);
     }
 
