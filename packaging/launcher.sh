@@ -164,11 +164,12 @@ measure() {
 }
 
 # Most checks are over before the optimizing compiler has paid for itself: it would double their CPU time. So unless the input
-# is large, it gets only the engines, which may run long on any input, and the searches among them later than usual. It gives
-# up at once on a method whose node limit is 0; the last pattern that matches counts.
-# Short histories do without it, and so without the counters that slow all other code, unless the user expects a long search.
+# is large, it gets only the engines, which may run long on any input, and later than usual. It gives up at once on a method
+# whose node limit is 0; the last pattern that matches counts. The quick compiler starts earlier than usual, because a check
+# has many loops that run once per key, and its code counts only calls. A full profile slows it, and a long search needs no more.
+# Short histories do without the optimizing compiler, and so without any counters, unless the user expects a long search.
 tune_check() {
-  local limit=-XX:CompileCommand=MaxNodeLimit later=-XX:CompileCommand=CompileThresholdScaling
+  local limit=-XX:CompileCommand=MaxNodeLimit
   measure "$@"
   if ((bytes > 400000000)); then return; fi
   if ((bytes < 4000000)); then
@@ -180,7 +181,9 @@ tune_check() {
   fi
   options+=(-XX:CompileCommand=quiet "$limit,*::*,0" "$limit,dev.minos.checker.*::*,80000"
     "$limit,dev.minos.checker.txn.*::*,0" "$limit,dev.minos.checker.txn.internal.search.*::*,80000"
-    "$later,*.internal.search.*::*,10.0")
+    -XX:Tier4{InvocationThreshold=200000,MinInvocationThreshold=20000,CompileThreshold=600000,BackEdgeThreshold=1000000}
+    -XX:Tier3{MinInvocationThreshold=16,CompileThreshold=1000,BackEdgeThreshold=5000} -XX:Tier0InvokeNotifyFreqLog=5
+    -XX:-C1Profile{VirtualCalls,InlinedCalls,Branches,Checkcasts})
 }
 
 # Adds the flags of a node, from the list that NodeJvm reads too.
