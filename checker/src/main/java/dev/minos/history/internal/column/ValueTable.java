@@ -146,7 +146,9 @@ public final class ValueTable {
         if (value == null) {
             return Values.NULL;
         }
-        if (!(value instanceof String text ? text.length() <= LONGEST_RECENT : value instanceof Long || value instanceof Boolean)) {
+        if (!(value instanceof String text
+                ? text.length() <= LONGEST_RECENT
+                : value instanceof Long || value instanceof Boolean)) {
             return internEncoding(value);
         }
         int at = value.hashCode() & recent.length - 1;

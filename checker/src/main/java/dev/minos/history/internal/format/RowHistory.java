@@ -1,6 +1,5 @@
 package dev.minos.history.internal.format;
 
-import java.util.HashMap;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
@@ -16,6 +15,7 @@ import dev.minos.history.internal.rows.Timeline;
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,14 +98,14 @@ public final class RowHistory {
         if (name(row).isQuery || IndependentValue.of(f, cell(row, Column.VALUE)) == null) {
             return false;
         }
-        Object value = value(row, name(row)); boolean hasBoth = f.equals(Operation.CAS) && !row.header().has(Column.EXPECTED);
+        Object value = value(row, name(row));
+        boolean hasBoth = f.equals(Operation.CAS) && !row.header().has(Column.EXPECTED);
         Object written = hasBoth && value instanceof List<?> both && both.size() == 2 ? both.get(1) : value;
         return withItsKey(row, written) != null;
     }
 
     private boolean hasBareOutput(Row row) {
-        Object output =
-                name(row).isQuery && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
+        Object output = name(row).isQuery && outcome(row) == Outcome.OK ? cell(row, Column.RESULT) : null;
         return output != null && withItsKey(row, output) == null;
     }
 
@@ -180,11 +180,15 @@ public final class RowHistory {
     private void invoke(int r, Row row) {
         int lane = freeLanes.isEmpty() ? lanes++ : freeLanes.pop();
         laneOfRow[r] = lane;
-        Name f = name(row); Object key = key(row); Object value = value(row, f);
+        Name f = name(row);
+        Object key = key(row);
+        Object value = value(row, f);
         to.columns.hasIgnoredFields |= !row.header().ignored().isEmpty() || value instanceof Map;
         int position = to.events();
         to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
-        String name = f.written; if (!f.standard.equals(Operation.CAS)) { to.invokeWhole(lane, name, key, !hasOutputs && f.isQuery ? null : value);
+        String name = f.written;
+        if (!f.standard.equals(Operation.CAS)) {
+            to.invokeWhole(lane, name, key, !hasOutputs && f.isQuery ? null : value);
         } else if (row.header().has(Column.EXPECTED)) {
             to.invokePair(lane, name, key, cell(row, Column.EXPECTED), value);
         } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value)
@@ -305,12 +309,14 @@ public final class RowHistory {
         return isKeyInValue(row) ? independent(row, f(row)).key() : cell(row, Column.KEY);
     }
 
-    private @Nullable Object value(Row row, Name f) { Object value = isKeyInValue(row) ? independent(row, f.standard).value() : cell(row, Column.VALUE);
+    private @Nullable Object value(Row row, Name f) {
+        Object value = isKeyInValue(row) ? independent(row, f.standard).value() : cell(row, Column.VALUE);
         Object replacement = f.isQuery ? null : cell(row, Column.NEW);
         if (replacement == null) {
             return value;
         }
-        boolean isCasInColumns = f.standard.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
+        boolean isCasInColumns =
+                f.standard.equals(Operation.CAS) && row.header().has(Column.EXPECTED);
         return value == null || isCasInColumns ? replacement : value;
     }
 
