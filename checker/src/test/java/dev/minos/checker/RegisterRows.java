@@ -53,7 +53,8 @@ public record RegisterRows(int operations, int keys, int clients, int unknownPer
             Call before = latest.remove();
             long start = before.end + random.nextInt(1, 300);
             long end = start + 200 - (long) (800 * StrictMath.log(1 - random.nextDouble()));
-            Call call = new Call(before.client, calls.size(), start, random.nextDouble(start, end), end);
+            double effect = random.nextDouble((double) start, (double) end);
+            Call call = new Call(before.client, calls.size(), start, effect, end);
             latest.add(call);
             calls.add(call);
         }
