@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.jspecify.annotations.Nullable;
 
 /** Whole numbers and repeated cells take shortcuts, which must change nothing. */
 final class RowTimesProperties {
@@ -54,7 +55,7 @@ final class RowTimesProperties {
         assertEquals(describe(decimals, unit), describe(whole, unit), csv::toString);
     }
 
-    private static List<?> describe(Table table, TimeUnit unit) {
+    private static List<?> describe(Table table, @Nullable TimeUnit unit) {
         try {
             Timeline timeline = new Timeline(table, unit);
             int rows = table.rows().size();
