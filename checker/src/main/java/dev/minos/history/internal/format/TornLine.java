@@ -90,7 +90,7 @@ record TornLine(long number, String above, String text) {
     static boolean endsWithinACell(Table table) {
         List<Row> rows = table.rows();
         Row row = rows.get(rows.size() - 1);
-        int last = row.cells().size() - 1;
+        int last = row.width() - 1;
         if (row.header().position(Column.OUTCOME) == last) {
             boolean isExpected = rows.size() > 1 && rows.get(rows.size() - 2).text(Column.OUTCOME) != null;
             return OutcomeWords.of(row.word(Column.OUTCOME)) == null
