@@ -89,10 +89,11 @@ public final class CsvTable {
                         .isOfOperations();
     }
 
-    /** Whether the first line names all the columns that a table needs. */
+    /** Whether the first line names all the columns that a table needs, and has no colon, as the lines of logs do. */
     public static boolean startsWithHeader(String sample) {
         String first = sample.lines().findFirst().orElse("");
         return first.length() <= LONGEST_HEADER
+                && first.indexOf(':') < 0
                 && SEPARATORS.stream()
                         .anyMatch(mark ->
                                 first.indexOf(mark) >= 0 && split(first, mark).isComplete());
