@@ -153,7 +153,7 @@ public final class Reproducer {
             Future<?> unused = timer.schedule(
                     trials::stop, budget.time().plus(budget.overtime()).toNanos(), TimeUnit.NANOSECONDS);
             if (sought.isWrongData()) {
-                Future<?> periodic = timer.scheduleWithFixedDelay(
+                Future<?> unusedPeriodic = timer.scheduleWithFixedDelay(
                         () -> trials.limitFinalChecks(originals.patience()), 1, 1, TimeUnit.SECONDS);
             }
             Shrinking shrinking = new Shrinking(trials, budget.replays(), candidates);
