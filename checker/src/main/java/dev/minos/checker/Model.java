@@ -9,10 +9,6 @@ import org.jspecify.annotations.Nullable;
  * values with {@code equals} and {@code hashCode}; the methods must be pure and may be called from several threads.
  * For a step with several next states, implement {@link NondeterministicModel}.
  *
- * <p>A model of your own gets each operation {@linkplain dev.minos.history.History#recorded as it was recorded}. In
- * place of a name such as {@code get}, it gets that of {@link dev.minos.history.History#f} if its class spells only the latter,
- * or if {@link #step} refuses the former.
- *
  * @param <S> the state of one key
  */
 public interface Model<S> {
@@ -65,8 +61,7 @@ public interface Model<S> {
 
     /**
      * True if an operation that failed still constrains the state, as a compare-and-set mismatch does; it is then given
-     * to {@link #step} like one that succeeded. Other failed operations constrain nothing. If it is true for a mismatch, a
-     * cas that returned false arrives as one.
+     * to {@link #step} like one that succeeded. Other failed operations constrain nothing.
      */
     default boolean constrains(Operation failed) {
         return false;
@@ -78,6 +73,15 @@ public interface Model<S> {
      */
     default boolean perKey() {
         return true;
+    }
+
+    /**
+     * True to get each operation {@linkplain dev.minos.history.History#recorded exactly as it was recorded}. Otherwise
+     * functions have their standard names, writes that all repeat their argument have no result, and a cas that returned
+     * false has failed if the model {@link #constrains} it as such, or steps alike for false and true from the initial state.
+     */
+    default boolean verbatim() {
+        return false;
     }
 
     /** A state in words that fit after "begins as", for a counterexample whose past was replaced by it. */

@@ -181,6 +181,11 @@ public final class History {
         return columns.resultOf(i);
     }
 
+    /** Whether the completion only repeats the invocation, so that the built-in models see no {@link #result}. */
+    public boolean echoes(int i) {
+        return columns.result.get(i) == Columns.ECHO;
+    }
+
     /** Number of the value that a cas mismatch reported; {@link #NONE} when it reported none. */
     public int actual(int i) {
         return columns.actual.get(i);
@@ -286,7 +291,7 @@ public final class History {
 
     /**
      * Operation {@code i} with the function, key, argument, result and outcome that were recorded, free of the conventions
-     * of the built-in models. A model of your own gets this.
+     * of the built-in models. A verbatim model gets this.
      */
     public Operation recorded(int i) {
         Objects.checkIndex(i, size());
@@ -296,7 +301,7 @@ public final class History {
         Object argument = values.get(columns.originals.of(Part.ARGUMENT, i, argument(i)));
         Outcome outcome = OUTCOMES[columns.originals.of(Part.OUTCOME, i, columns.outcome.get(i))];
         int result = outcome == Outcome.OK ? columns.originals.of(Part.RESULT, i, columns.result.get(i)) : Values.NULL;
-        Object echo = expectedId == NONE ? argument : Collections.unmodifiableList(Arrays.asList(expected, argument));
+        Object echo = expected(i) == NONE ? argument : Collections.unmodifiableList(Arrays.asList(expected, argument));
         return new Operation(
                 index(i),
                 process(i),

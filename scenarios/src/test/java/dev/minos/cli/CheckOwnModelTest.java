@@ -57,6 +57,11 @@ class CheckOwnModelTest {
         }
 
         @Override
+        public boolean verbatim() {
+            return true;
+        }
+
+        @Override
         public @Nullable Map<String, Object> step(Map<String, Object> state, Operation op) {
             String key = String.valueOf(op.key());
             Map<String, Object> next = new HashMap<>(state);
@@ -111,22 +116,35 @@ class CheckOwnModelTest {
         }
     }
 
-    /** It takes every function but one for a read, so it cannot refuse a name. */
-    static final class Trusting implements Model<Object> {
+    /** It takes every unknown function for a read, and the result of a write for the previous value. A cas succeeds. */
+    static class Trusting implements Model<Object> {
         @Override
         public String name() {
-            return "trusting";
+            return "set";
         }
 
         @Override
         public Object initial() {
-            return 5_000_000_000L;
+            return "none";
         }
 
         @Override
         public @Nullable Object step(Object state, Operation op) {
-            boolean fits = op.result() == null ? state.equals(initial()) : state.equals(op.result());
-            return op.f().equals(Operation.WRITE) ? op.argument() : fits ? state : null;
+            boolean fits = op.result() == null || state.equals(op.result());
+            return switch (op.f()) {
+                case "cas" -> state.equals(op.expected()) ? op.argument() : null;
+                case "write" -> fits ? op.argument() : null;
+                default -> fits ? state : null;
+            };
+        }
+    }
+
+    /** It checks the result of a cas, without saying so. */
+    static final class Careful extends Trusting {
+        @Override
+        public @Nullable Object step(Object state, Operation op) {
+            boolean isDeclined = op.f().equals("cas") && Boolean.FALSE.equals(op.result());
+            return !isDeclined ? super.step(state, op) : state.equals(op.expected()) ? null : state;
         }
     }
 
@@ -148,7 +166,19 @@ class CheckOwnModelTest {
             Released  | output | Put,a,1,;cas,a,[3 2],false;GET,a,,1         | ^0
             Released  | output | Put,a,1,;cas,a,[1 2],false                  | ^1
             Trusting  | output | put,a,1,;get,a,,1                           | ^0
-            Trusting  | output | put,a,1,;get,a,,                            | ^1
+            Trusting  | output | put,a,1,;put,a,2,;get,a,,1                  | ^1(?!.*warning)
+            Trusting  | output | set,a,1,;get,a,,1                           | ^0(?!.*warning)
+            Trusting  | output | write,a,1,;set,a,2,;get,a,,2                | ^0.*warning.*write and set.*verbatim
+            Trusting  | output | put,a,1,;get,a,,1;GET,a,,2                  | ^1.*warning.*get and GET.*verbatim
+            Trusting  | output | put,a,1,;cas,a,[1 2],false;get,a,,2         | ^1
+            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0.*warning.*override constrains
+            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^0.*warning.*override constrains
+            Careful   | output | put,a,1,;cas,a,[1 2],false;get,a,,1         | ^1
+            Careful   | result | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0(?!.*warning)
+            kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;cas,a,[1 3],false,timeout | ^1
+            kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;put,a,3,false,timeout     | ^1
+            kv        | result,error | put,a,1,,;cas,a,[2 3],false,;cas,a,[1 3],false,timeout;get,a,3,, | ^0
+            kv        | result,error | put,a,1,,;cas,a,[1 2],false,mismatch;get,a,1,,                   | ^1
             kv        | result | put,a,1,true;put,a,2,false;get,a,1,true     | ^0
             kv        | result | put,a,1,;cas,a,[1 2],false;get,a,1,         | ^1
             kv        | result | put,a,1,200;get,a,1,200                     | ^65
@@ -170,6 +200,18 @@ class CheckOwnModelTest {
         PrintWriter to = new PrintWriter(output);
         String said = Main.execute(to, to, "check", "--model", name, file.toString()) + " " + output;
         assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(said).find(), said);
+    }
+
+    @Test
+    void writesThatAllRepeatTheirArgumentReturnNothing() throws IOException {
+        Path file = Files.writeString(directory.resolve("history.jsonl"), """
+                {"process":0,"type":"invoke","f":"write","value":1}
+                {"process":0,"type":"ok","f":"write","value":1}
+                """);
+        assertInstanceOf(
+                Verdict.Linearizable.class,
+                Linearizability.check(
+                        Histories.read(file), CheckOptions.defaults().withModel(new Trusting())));
     }
 
     @Test

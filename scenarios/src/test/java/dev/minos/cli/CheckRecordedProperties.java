@@ -29,26 +29,31 @@ import org.jspecify.annotations.Nullable;
 class CheckRecordedProperties {
     private static final String RULES = "process=who,f=verb,key=name,value=arg,output=reply,expected=from,new=to";
 
-    /** The key, the input and the output are JSON. The input of a cas is a pair. */
+    /** The key, the input and the output are JSON. The input of a cas or a replace is a pair. */
     private record Call(int process, String f, String key, String input, String output, String outcome, int start) {
         int end() {
             return start + 3;
         }
 
+        Call with(String otherF, String otherOutput) {
+            return new Call(process, otherF, key, input, otherOutput, outcome, start);
+        }
+
         /** The fields arg, from and to. An update has its value in the last. */
         List<String> inputs() {
-            if (f.equals("cas")) {
+            if (f.matches("cas|replace")) {
                 return List.of("null", input.substring(1, 2), input.substring(3, 4));
             }
             return f.matches("read|get") ? List.of(input, "null", "null") : List.of("null", "null", input);
         }
     }
 
-    /** The arguments of a line are process, type or outcome, f, key, value, output, start, end, arg, from and to. */
+    /** The arguments of a line are process, type or outcome, f, key, value, output, start, end, arg, from, to, and arg or output. */
     private enum Layout {
         JSONL("", "{'process':%d,'type':'%s','f':'%s','key':%s,'value':%s}"),
         ARRAY("[", JSONL.line + ","),
         OWN_EVENTS("", "{'who':%d,'type':'%s','verb':'%s','name':%s,'reply':%6$s,'arg':%9$s,'from':%10$s,'to':%11$s}"),
+        OWN_VALUES("", "{'who':%d,'type':'%s','verb':'%s','name':%s,'arg':%12$s,'from':%10$s,'to':%11$s}"),
         EDN("", "{:process %d :type :%s :key %4$s :f :%3$s :value %5$s}"),
         PORCUPINE("", "{:process %d :type :%s :f :%s :key %s :value %s}"),
         TEXT("", "%d\t:%s\t:%s\t%5$s"),
@@ -75,6 +80,7 @@ class CheckRecordedProperties {
         List<String> options() {
             return switch (this) {
                 case OWN_EVENTS -> List.of("--field", RULES);
+                case OWN_VALUES -> List.of("--field", RULES.replace("output=reply,", ""));
                 case OWN_CSV -> List.of("--field", RULES + ",start=t0,end=t1");
                 case PORCUPINE -> List.of("--format", "porcupine-kv");
                 default -> List.of();
@@ -97,10 +103,35 @@ class CheckRecordedProperties {
         }
 
         private String line(Call call, String type, String value, String output) {
+            // Spreadsheets and Python spell the booleans in their own ways. What a read returns may be an appended
+            // text.
+            String spelled = isCsv() && !call.f().matches("read|get")
+                    ? output.replace("true", "TRUE").replace("false", "False")
+                    : output;
             List<Object> cells = new ArrayList<>(
-                    List.of(call.process(), type, call.f(), call.key(), value, output, call.start(), call.end()));
+                    List.of(call.process(), type, call.f(), call.key(), value, spelled, call.start(), call.end()));
             cells.addAll(call.inputs());
+            cells.add(type.equals("invoke") ? call.inputs().get(0) : output);
             return line.formatted(cells.toArray());
+        }
+
+        /** The calls as a model gets them that is not verbatim. It is also asked about the opposite of a false cas. */
+        List<Call> conventional(List<Call> calls) {
+            boolean writesEcho = !isCsv()
+                    && this != JSON_ROWS
+                    && calls.stream()
+                            .filter(call -> call.f().matches("Put|write"))
+                            .allMatch(call -> call.output().equals(call.input()));
+            List<Call> given = new ArrayList<>();
+            for (Call call : calls) {
+                String f = Map.of("get", "read", "Put", "write", "putIfAbsent", "putifabsent")
+                        .getOrDefault(call.f(), call.f());
+                given.add(call.with(f, writesEcho && f.equals("write") ? "null" : call.output()));
+                if (f.equals("cas") && call.output().equals("false")) {
+                    given.add(call.with(f, "true"));
+                }
+            }
+            return given;
         }
 
         /** The call as far as this layout can say it. */
@@ -116,8 +147,8 @@ class CheckRecordedProperties {
         }
     }
 
-    /** It accepts everything, and keeps what it was given. */
-    static final class Listener implements Model<Boolean> {
+    /** It accepts everything, and keeps what it was given. Its state is the last result. */
+    static class Listener implements Model<String> {
         static final Set<String> HEARD = new ConcurrentSkipListSet<>();
 
         @Override
@@ -126,8 +157,8 @@ class CheckRecordedProperties {
         }
 
         @Override
-        public Boolean initial() {
-            return true;
+        public String initial() {
+            return "";
         }
 
         @Override
@@ -136,7 +167,7 @@ class CheckRecordedProperties {
         }
 
         @Override
-        public Boolean step(Boolean state, Operation op) {
+        public String step(String state, Operation op) {
             Object input = op.expected() == null ? op.argument() : Arrays.asList(op.expected(), op.argument());
             HEARD.add(String.join(
                     " ",
@@ -146,13 +177,20 @@ class CheckRecordedProperties {
                     json(input),
                     json(op.result()),
                     op.outcome().name()));
-            return state;
+            return json(op.result());
         }
 
         private static String json(@Nullable Object value) {
             return value instanceof List<?> list
                     ? list.toString().replace(" ", "")
                     : value == null ? "null" : Values.text(value).replace('"', '\'');
+        }
+    }
+
+    static final class VerbatimListener extends Listener {
+        @Override
+        public boolean verbatim() {
+            return true;
         }
     }
 
@@ -166,18 +204,26 @@ class CheckRecordedProperties {
         Random random = new Random(seed);
         List<Call> calls = new ArrayList<>();
         boolean onlyFlags = random.nextInt(3) == 0;
+        boolean writesEcho = random.nextInt(3) == 0;
         for (int i = 0, size = 1 + random.nextInt(6); i < size; i++) {
-            String f = any(random, "get read Put write cas cas append contains clear acquire putIfAbsent");
-            String input = any(random, f.equals("cas") ? "[1,2] [2,2]" : "null 1 'x' false");
+            String f = any(random, "get read Put write cas cas append contains clear acquire putIfAbsent replace");
+            String input = any(random, f.matches("cas|replace") ? "[1,2] [2,2]" : "null 1 'x' false");
             String output = any(random, onlyFlags ? "true false null" : "null true false '' 0 'y' [0,3] " + input);
+            output = writesEcho && f.matches("Put|write") ? input : output;
             calls.add(new Call(i, f, any(random, "'a' 'b' null"), input, output, "ok", 2 * i));
         }
         for (Layout layout : Layout.values()) {
-            Listener.HEARD.clear();
-            String said = check(layout, calls, Listener.class.getName());
-            assertTrue(said.startsWith("0"), said);
-            assertEquals(new TreeSet<>(calls.stream().map(layout::written).toList()), Listener.HEARD, said);
+            assertHears(VerbatimListener.class, layout, calls, calls);
+            assertHears(Listener.class, layout, calls, layout.conventional(calls));
         }
+    }
+
+    private static void assertHears(Class<?> model, Layout layout, List<Call> calls, List<Call> expected)
+            throws IOException {
+        Listener.HEARD.clear();
+        String said = check(layout, calls, model.getName());
+        assertTrue(said.startsWith("0"), said);
+        assertEquals(new TreeSet<>(expected.stream().map(layout::written).toList()), Listener.HEARD, said);
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.OFF)
@@ -186,9 +232,14 @@ class CheckRecordedProperties {
         String model = any(random, "kv kv kv-append mutex");
         List<Call> calls = calls(random, model);
         String expected = check(Layout.JSONL, calls, model);
-        for (Layout layout : List.of(Layout.ARRAY, Layout.OWN_EVENTS, Layout.JSON_ROWS, Layout.CSV, Layout.OWN_CSV)) {
+        for (Layout layout : List.of(
+                Layout.ARRAY, Layout.OWN_EVENTS, Layout.OWN_VALUES, Layout.JSON_ROWS, Layout.CSV, Layout.OWN_CSV)) {
             String said = check(layout, calls, model);
             assertEquals(expected.lines().findFirst(), said.lines().findFirst(), expected + said);
+            assertEquals(
+                    expected.contains("the result of each cas"),
+                    said.contains("the result of each cas"),
+                    expected + said);
         }
     }
 
@@ -202,7 +253,13 @@ class CheckRecordedProperties {
             String outcome = any(random, "ok ok ok ok fail info");
             String output = !outcome.equals("ok")
                     ? "null"
-                    : any(random, f.equals("get") ? "null 1 2" : f.matches("cas|acquire") ? "true false" : "null ''");
+                    : any(
+                            random,
+                            f.equals("get")
+                                    ? "null 1 2"
+                                    : f.equals("cas")
+                                            ? "true false 0"
+                                            : f.equals("acquire") ? "true false" : "null ''");
             // Until some read has an output, the value of a row that reads is its result.
             hasReturned |= f.equals("get") && !output.equals("null");
             String inputs = switch (f) {

@@ -37,6 +37,11 @@ public record ResumedModel<S>(Model<S> model, S initial) implements Model<S> {
     }
 
     @Override
+    public boolean verbatim() {
+        return model.verbatim();
+    }
+
+    @Override
     public String describe(S state) {
         return model.describe(state);
     }

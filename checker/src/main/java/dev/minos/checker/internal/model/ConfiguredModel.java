@@ -95,6 +95,11 @@ public record ConfiguredModel<S>(Model<S> base, InitialValues values, NilRead ni
     }
 
     @Override
+    public boolean verbatim() {
+        return base.verbatim();
+    }
+
+    @Override
     public String describe(S state) {
         return base.describe(state);
     }

@@ -71,10 +71,12 @@ public final class IgnoredResults {
     /** The same for a history that passes, where {@link Doubts} examines the fencing tokens. */
     static List<String> ofPass(History history, Model<?> model) {
         ConfiguredModel<?> configured = ConfiguredModel.of(model);
+        if (!configured.isBuiltIn()) {
+            return new ModelInput(model, history).warnings();
+        }
         boolean[] sought = new boolean[history.functions().size()];
         for (int f = 0; f < sought.length; f++) {
-            sought[f] = configured.isBuiltIn()
-                    && UPDATES.contains(history.functions().get(f));
+            sought[f] = UPDATES.contains(history.functions().get(f));
         }
         List<String> warnings = new ArrayList<>();
         // By function, the latest result that was examined. Acknowledgements are mostly all the same.

@@ -4,23 +4,15 @@ import dev.minos.checker.Model;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The operations of a history as one model gets them. Thread-safe.
- *
- * <p>A model of the user's own gets what was recorded. Models for release 0.6.0 rely on two conventions of the built-in
- * models, and without them would give wrong verdicts in silence. So a model gets the standard name of a function if it knows
- * only that one, and a cas that returned false as a mismatch if it {@link Model#constrains} mismatches.
- */
+/** The operations of a history as one model gets them; {@link Model#verbatim} has the rules. Thread-safe. */
 public final class ModelInput {
     private final Model<?> model;
     private final History history;
     private final boolean isBuiltIn;
-    /** By its recorded name, whether a function goes by its standard one. */
-    private final Map<String, Boolean> renamed = new ConcurrentHashMap<>();
 
     public ModelInput(Model<?> model, History history) {
         this.model = model;
@@ -29,51 +21,67 @@ public final class ModelInput {
     }
 
     public Operation get(int op) {
-        if (isBuiltIn) {
-            return history.operation(op);
+        if (isBuiltIn || model.verbatim()) {
+            return isBuiltIn ? history.operation(op) : history.recorded(op);
         }
         Operation recorded = history.recorded(op);
-        boolean isRenamed = !recorded.f().equals(history.f(op))
-                && renamed.computeIfAbsent(recorded.f(), name -> knowsOnly(history.f(op), recorded));
-        boolean isMismatch = history.refused(op) && !recorded.refused() && model.constrains(history.operation(op));
-        if (!isRenamed && !isMismatch) {
-            return recorded;
+        String f = history.f(op);
+        boolean isEcho = f.equals(Operation.WRITE) && history.echoes(op);
+        Operation given = copy(recorded, f, isEcho ? null : recorded.result(), recorded);
+        if (f.equals(Operation.CAS) && history.outcome(op) == Outcome.FAIL && recorded.outcome() == Outcome.OK) {
+            // It returned false. A model that does not look at the result would take it for a success.
+            Operation failed = copy(recorded, f, null, history.operation(op));
+            boolean takesAsFailed = model.constrains(failed)
+                    || Objects.equals(answer(model, given), answer(model, copy(recorded, f, true, recorded)));
+            return takesAsFailed ? failed : given;
         }
+        return given;
+    }
+
+    /** The step from the initial state, or the class of what it throws. */
+    private static <S> @Nullable Object answer(Model<S> model, Operation operation) {
+        try {
+            return model.step(model.initialOf(operation.key()), operation);
+        } catch (RuntimeException | Error thrown) {
+            return thrown.getClass();
+        }
+    }
+
+    /** Warns if two names of the file reach the model as one. */
+    List<String> warnings() {
+        String[] written = new String[history.functions().size()];
+        for (int op = 0; op < history.size() && !model.verbatim(); op++) {
+            String name = history.recorded(op).f();
+            String other = written[history.function(op)];
+            if (other != null && !other.equals(name)) {
+                return List.of("the model " + model.name() + " gets both " + other + " and " + name + " as "
+                        + history.f(op) + "; if they differ, return true from verbatim()");
+            }
+            written[history.function(op)] = name;
+        }
+        return List.of();
+    }
+
+    private static Operation copy(Operation recorded, String f, @Nullable Object result, Operation ending) {
         return new Operation(
                 recorded.index(),
                 recorded.process(),
-                isRenamed ? history.f(op) : recorded.f(),
+                f,
                 recorded.key(),
                 recorded.argument(),
                 recorded.expected(),
-                recorded.result(),
-                isMismatch ? Outcome.FAIL : recorded.outcome(),
+                result,
+                ending.outcome(),
                 recorded.mode(),
                 recorded.node(),
                 recorded.version(),
-                isMismatch ? Operation.MISMATCH : recorded.error(),
-                isMismatch || recorded.refused(),
+                ending.error(),
+                ending.refused(),
                 recorded.actualKnown(),
                 recorded.actual(),
                 recorded.invoked(),
                 recorded.completed(),
                 recorded.invokedNanos(),
                 recorded.completedNanos());
-    }
-
-    /** Trying the standard name would be a call that nobody recorded, so the literals of the model's class tell instead. */
-    private boolean knowsOnly(String standard, Operation recorded) {
-        Set<String> literals = ClassLiterals.of(ConfiguredModel.of(model).base().getClass());
-        return (literals.contains(standard) && !literals.contains(recorded.f())) || refuses(model, recorded);
-    }
-
-    private static <S> boolean refuses(Model<S> model, Operation operation) {
-        try {
-            model.step(model.initial(), operation);
-            return false;
-        } catch (RuntimeException | Error thrown) {
-            // Anything else is a bug, which is reported with the key in which it happens.
-            return thrown instanceof IllegalArgumentException;
-        }
     }
 }

@@ -133,6 +133,13 @@ public final class HistoryDraft {
         return this;
     }
 
+    /** Records what the latest invocation expected. It is no cas, so the built-in models do not see that. */
+    public void expecting(@Nullable Object expected) {
+        if (expected != null) {
+            columns.originals.keep(Originals.Part.EXPECTED, size() - 1, values.intern(expected));
+        }
+    }
+
     public HistoryDraft ok(int process, @Nullable Object result) {
         // A result that a history cannot hold is refused while the operation is still open.
         int open = openRow(process);

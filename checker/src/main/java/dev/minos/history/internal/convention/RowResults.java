@@ -39,19 +39,24 @@ final class RowResults {
         }
     }
 
-    /** A column "result" says whether an operation succeeded, unless only compare-and-sets fill it. */
+    /** A column "result" says whether an operation succeeded, unless only compare-and-sets fill it without an error. */
     private void takeResultsAsOutcomes() {
         boolean onlyCas = true;
         for (int row = 0; row < columns.size; row++) {
-            onlyCas &= columns.result.get(row) == Values.NULL || (columns.f.get(row) == to.cas && isOk(row));
+            onlyCas &= columns.result.get(row) == Values.NULL || columns.f.get(row) == to.cas || !isOk(row);
         }
-        for (int row = 0; row < columns.size && !onlyCas; row++) {
-            if (columns.result.get(row) != Values.NULL) {
-                boolean failed = "false".equalsIgnoreCase(String.valueOf(to.values.get(columns.resultOf(row))));
-
-                columns.reinterpret(Part.OUTCOME, row, (failed ? Outcome.FAIL : Outcome.OK).ordinal());
-                columns.reinterpret(Part.RESULT, row, Values.NULL);
+        for (int row = 0; row < columns.size; row++) {
+            boolean isOutput =
+                    onlyCas && columns.f.get(row) == to.cas && columns.error.get(row) != HistoryDraft.MISMATCH;
+            if (columns.result.get(row) == Values.NULL || (isOutput && isOk(row))) {
+                continue;
             }
+            // The output of a cas that timed out says nothing, so it stays indeterminate.
+            if (!isOutput) {
+                boolean failed = "false".equalsIgnoreCase(String.valueOf(to.values.get(columns.resultOf(row))));
+                columns.reinterpret(Part.OUTCOME, row, (failed ? Outcome.FAIL : Outcome.OK).ordinal());
+            }
+            columns.reinterpret(Part.RESULT, row, Values.NULL);
         }
     }
 

@@ -43,7 +43,7 @@ final class CsvCells {
         if (!(row.get(column) instanceof String text) || text.isEmpty() || ABSENT.contains(text)) {
             return null;
         }
-        Object typed = hasBrackets ? text : value(row, column);
+        Object typed = hasBrackets && text.startsWith("[") ? text : value(row, column);
         return typed instanceof List<?> || (typed != null && typed.toString().equals(text)) ? typed : text;
     }
 

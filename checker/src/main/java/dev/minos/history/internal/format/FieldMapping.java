@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -42,6 +43,7 @@ public final class FieldMapping implements CsvTable.Mapping {
     private final Map<List<String>, Header> headers = new HashMap<>();
     private final Map<String, Long> processes = new LinkedHashMap<>();
     private final Map<String, String> openFunctions = new HashMap<>();
+    private final Map<String, @Nullable Object> openValues = new HashMap<>();
     private @Nullable ObjLongConsumer<Map<String, @Nullable Object>> observer;
     private @Nullable Boolean ofRows;
     private boolean hasInvocations;
@@ -307,17 +309,17 @@ public final class FieldMapping implements CsvTable.Mapping {
         boolean hasOutput = has("output") && event.containsKey("output");
         Object output = has("output") ? event.remove("output") : null;
         Object stated = has("outcome") ? event.remove("outcome") : null;
-        Object expected = has("expected") ? event.remove("expected") : null;
         Object replacement = has("new") ? event.remove("new") : null;
         Object value = event.get("value");
         if (f.equals(Operation.CAS) && has("expected")) {
-            // A completion's value is a result, unless it repeats the new value.
-            boolean isResult = value instanceof Boolean && (has("new") || expected == null);
-            event.put(
-                    "value",
-                    invokes
-                            ? Arrays.asList(expected, replacement == null ? value : replacement)
-                            : isResult ? value : null);
+            Object expected = event.remove("expected");
+            if (invokes) {
+                openValues.put(process, value);
+                event.put("value", Arrays.asList(expected, replacement == null ? value : replacement));
+            } else if (Objects.equals(value, openValues.get(process))
+                    && !(value instanceof Boolean && (has("new") || expected == null))) {
+                event.put("value", null); // It repeats the new value, and is no result.
+            }
         } else if (value == null && replacement != null && invokes && !Functions.QUERIES.contains(f)) {
             event.put("value", replacement);
         }

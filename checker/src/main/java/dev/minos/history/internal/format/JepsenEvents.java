@@ -84,6 +84,9 @@ public final class JepsenEvents {
         Object value;
 
         @Nullable
+        Object expected;
+
+        @Nullable
         Object error;
 
         @Nullable
@@ -121,6 +124,7 @@ public final class JepsenEvents {
                 case "f" -> f = content;
                 case "value" -> value = content;
                 case "key" -> key = content;
+                case "expected" -> expected = content;
                 case "error" -> error = content == null ? error : content;
                 case "err" -> error = error == null ? content : error;
                 case "node" -> node = scalar(content);
@@ -161,7 +165,6 @@ public final class JepsenEvents {
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
         }
-
         if (keyFields != null && keys == ReadOptions.Keys.NONE) {
             keyFields.settle();
         }
@@ -252,7 +255,7 @@ public final class JepsenEvents {
         if (type.equals("invoke")) {
             invoke(process.intValue(), f, raw);
         }
-        to.columns.hasIgnoredFields |= raw.hasIgnoredFields;
+        to.columns.hasIgnoredFields |= raw.hasIgnoredFields || (raw.expected != null && !mapping.has("expected"));
         to.clock(type.equals("invoke") ? 0 : 1, abbreviated == null ? clock(raw.time) : -1);
         if (raw.isFinal) {
             to.markFinal(process.intValue());
@@ -277,7 +280,7 @@ public final class JepsenEvents {
         if (f.equals(Operation.CAS) && value instanceof List<?> pair && pair.size() == 2) {
             to.invokePair(process, f, key, pair.get(0), pair.get(1));
         } else {
-            to.invokeWhole(process, f, key, value);
+            to.invokeWhole(process, f, key, value).expecting(mapping.has("expected") ? raw.expected : null);
         }
         if (raw.index >= 0) {
             indexed++;
@@ -313,7 +316,6 @@ public final class JepsenEvents {
                 .version(raw.token >= 0 && f.equalsIgnoreCase("acquire") ? raw.token : raw.version);
         if (type.equals("ok")) {
             to.ok(process, value);
-
         } else if (type.equals("info") && (abbreviated != null || !mapping.isIdentity())) {
             to.unknown(process, error);
         } else if (type.equals("info")) {

@@ -116,7 +116,7 @@ public final class RowHistory {
 
     private static boolean addsBracket(Row row) {
         String text = row.text(Column.VALUE);
-        return text != null && text.startsWith("[") && !row.word(Column.F).matches("read|get|cas");
+        return text != null && text.startsWith("[") && row.word(Column.F).matches("append|write|put.*|set");
     }
 
     public static HistoryDraft of(Table table, Cells cells, ReadOptions reading) {
@@ -188,7 +188,8 @@ public final class RowHistory {
         to.in(row.text(Column.MODE)).on(row.text(Column.NODE));
         String name = f.written;
         if (!f.standard.equals(Operation.CAS)) {
-            to.invokeWhole(lane, name, key, !hasOutputs && f.isQuery ? null : value);
+            to.invokeWhole(lane, name, key, !hasOutputs && f.isQuery ? null : value)
+                    .expecting(cell(row, Column.EXPECTED));
         } else if (row.header().has(Column.EXPECTED)) {
             to.invokePair(lane, name, key, cell(row, Column.EXPECTED), value);
         } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value)
@@ -329,9 +330,12 @@ public final class RowHistory {
     }
 
     private @Nullable Object cell(Row row, Column column) {
-        if (hasAppends && (column == Column.VALUE || column == output)) {
-            boolean isText = hasBrackets && String.valueOf(row.get(column)).startsWith("[");
-            return CsvCells.spelled(row, column, isText);
+        if (hasAppends && (column == Column.VALUE || column == Column.EXPECTED || column == output)) {
+            // Only a read returns appended text, such as TR and UE. For other functions, that is a boolean.
+            if (column == output && !name(row).isQuery && CsvCells.value(row, column) instanceof Boolean answer) {
+                return answer;
+            }
+            return CsvCells.spelled(row, column, hasBrackets);
         }
         return cells == Cells.CSV ? CsvCells.value(row, column) : row.get(column);
     }
