@@ -146,10 +146,11 @@ final class PlanRoundsTest {
             rounds: 2; endless: true                | repeats a 'plan'
             """)
     void wrongRoundsAreNamedWithTheirLine(String lines, String text) {
-        String message = assertThrows(
-                        FileMistakeException.class,
-                        () -> ScenarioFile.parse("s.yaml", SCENARIO + lines.replace("; ", "\n")))
-                .getMessage();
+        String message = ""
+                + assertThrows(
+                                FileMistakeException.class,
+                                () -> ScenarioFile.parse("s.yaml", SCENARIO + lines.replace("; ", "\n")))
+                        .getMessage();
         assertTrue(message.startsWith("s.yaml:9") && message.contains(text), message);
     }
 
