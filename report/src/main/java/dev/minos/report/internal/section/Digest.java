@@ -73,7 +73,7 @@ public record Digest(
                 .toList();
         return theirs.stream()
                 .distinct()
-                .filter(fault -> 2 * Collections.frequency(own, fault) * theirRounds
+                .filter(fault -> 2L * Collections.frequency(own, fault) * theirRounds
                         < Collections.frequency(theirs, fault) * rounds())
                 .map(fault -> fault + " in most rounds")
                 .toList();
