@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
@@ -49,7 +51,7 @@ class CheckJoinProperties {
     }
 
     /** A map in which a write removes all other keys. */
-    public static final class LastKey implements Model<Map<Object, Object>> {
+    public static class LastKey implements Model<Map<Object, Object>> {
         @Override
         public String name() {
             return "last-key";
@@ -71,6 +73,20 @@ class CheckJoinProperties {
                 return Map.of(Objects.requireNonNull(op.key()), Objects.requireNonNull(op.argument()));
             }
             return op.outcome() == Outcome.INFO || Objects.equals(state.get(op.key()), op.result()) ? state : null;
+        }
+    }
+
+    /** Its first step outlasts the timeout of the test. */
+    public static final class SlowAtFirst extends LastKey {
+        static final AtomicBoolean IS_FIRST = new AtomicBoolean();
+
+        @Override
+        public @Nullable Map<Object, Object> step(Map<Object, Object> state, Operation op) {
+            long end = System.nanoTime() + (IS_FIRST.getAndSet(false) ? 400_000_000 : 0);
+            while (System.nanoTime() < end) {
+                LockSupport.parkNanos(end - System.nanoTime());
+            }
+            return super.step(state, op);
         }
     }
 
@@ -149,7 +165,7 @@ class CheckJoinProperties {
             String write = "<1 invoke write K a 5><1 ok write K a 5>".replace("K", key);
             files.add(Files.writeString(directory.resolve(key), expanded(write + write)));
         }
-        History history = new HistoryFile(files.get(0), ReadOptions.detect(), List.of(), files.subList(1, 2))
+        History history = new HistoryFile(files.get(0), ReadOptions.detect(), List.of(), files)
                 .read(HistoryFile.Naming.STANDARD, bytes -> {})
                 .history();
         long ordered = 0;
@@ -184,6 +200,8 @@ class CheckJoinProperties {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             <1 invoke write x a 1><1 ok write x a 2> & refused;<2 invoke read x nil 3><2 ok read x nil 4> | ^65.*c1.txt:1: the file starts with 'refused'
             refused;<2 invoke read x nil 3><2 ok read x nil 4> & <1 invoke write x a 1><1 ok write x a 2> | ^65.*c0.txt:1: the file starts with 'refused'
+            <1 invoke write x a 1><1 ok write x a 2><1 invoke read x nil 3><1 ok read x a 4> & {'clients':2}; | ^0.*c1.txt has no operation
+            <1 invoke write x a 1><1 ok write x a 2> & {'clients':2};<2 invoke read x nil 3><2 ok read x nil 4> | ^65.*c1.txt:1
             f,key,value,start,end;put,x,a,1,2; & get,x,,3,4; | ^65.*c1.txt:1: expected a header
             f,key,value,start,end;put,x,a,1,2; & get,x,,3,4;f,key,value,start,end;get,x,a,5,6; | ^65.*c1.txt:1: .*above the header
             f,key,value,start,end;put,x,a,1,2; & started;f,key,value,start,end;get,x,,3,4; | ^1
@@ -203,20 +221,19 @@ class CheckJoinProperties {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                                        | b | ^0.*c1.txt:2 is torn
-            <2 invoke write x b 3>{'pro                                                                   | c | ^1.*warning: .*c1.txt:2
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'read','k            | c | ^1
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','key':'x','value':'b','time':5 | b | ^0
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','key':'x','value':'b'          | c | ^1
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','value':'b','ke                | b | ^2.*c1.txt:3
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'invoke','f':'write','key':'x','value':'b           | b | ^2.*c1.txt:3
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv                              | a | ^0.*c1.txt:3 is torn
-            <2 invoke read x nil 3><2 ok read x nil 4>{'process':2,'type':'inv                            | a | ^1
-            <2 invoke read x nil 30><2 ok read x a 40>{'process':2,'type':'inv                            | c | ^1
-            {                                                                                             | b | ^2
-            <2 invoke read x nil 3>{'process':2,'type':'ok;                                               | a | ^65.*c1.txt:2
-            <2 invoke read x nil 3>{'process':2,'type':'ok'}                                              | a | ^65.*c1.txt:2
-            <2 invoke read x nil 3>Killed                                                                 | a | ^65.*c1.txt:2
+            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                   | b | ^0.*warning: \\S*c1.txt:2 is torn
+            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                   | c | ^1.*warning: \\S*c1.txt:2 is torn
+            <2 invoke write x b 3>{'pro                                              | c | ^2.*c1.txt:2
+            <2 invoke read y nil 3>{'type':'invoke','f':'write','value':'b','proc    | b | ^2.*c1.txt:2
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv         | b | ^2.*c1.txt:3
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv         | a | ^0.*warning: \\S*c1.txt:3 is torn
+            <2 invoke read x nil 3><2 ok read x nil 4>{'process':2,'type':'inv       | a | ^1
+            <2 invoke read x nil 30><2 ok read x a 40>{'process':2,'type':'inv       | c | ^1
+            {                                                                        | b | ^2
+            <2 invoke read x nil 3>Killed                                            | a | ^0.*warning: \\S*c1.txt:2 is torn
+            <2 invoke read x nil 3>{'process':2,'type':'ok;                          | a | ^65.*c1.txt:2
+            <2 invoke read x nil 3>{'process':2,'type':'ok'}                         | a | ^65.*c1.txt:2
+            [{'process':2 'type':'invoke'},{'process':2,'type':'ok'}]                | a | ^65.*c1.txt:1
             """)
     void aTornEventMayHaveHappened(String torn, String read, String pattern) throws IOException {
         String other = "<1 invoke write x a 1><1 ok write x a 2><1 invoke read x nil 8><1 ok read x " + read + " 9>";
@@ -225,17 +242,20 @@ class CheckJoinProperties {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            2,put,x,b,50,60,ok    | a | ^1
-            2,put,x,b,50,60,fa    | a | ^0.*c1.txt:3 is torn
-            2,put,x,b,50,60,      | a | ^0.*c1.txt:3 is torn
-            2,put,x,b,50,6        | b | ^0
-            2,put,x,b,50,6        | c | ^1
-            2,put,x,b,5           | b | ^0
+            2,put,x,b,50,60,ok    | a | ^1(?!.*torn)
+            2,get,x,b,50,60,      | a | ^1(?!.*torn)
+            `# done`              | b | ^1(?!.*torn)
+            2,put,x,b,50,60,fa    | a | ^0.*warning: \\S*c1.txt:3 is torn.*'fa'
+            2,put,x,b,50,60,o     | b | ^2.*c1.txt:3
+            2,put,x,b,50,60       | a | ^2.*c1.txt:3
+            2,put,x,b,50,60       | b | ^0.*warning: \\S*c1.txt:3 is torn
+            2,put,x,b,50,6        | b | ^2.*c1.txt:3
             2,put,x,b             | b | ^2.*c1.txt:3
             2,put,x,'b,           | b | ^2.*c1.txt:3
-            2,get,x,b,50,60       | a | ^0
-            2,get,x               | b | ^1
-            2                     | a | ^0.*c1.txt:3 is torn
+            2,get,x,b,50,60       | a | ^2.*c1.txt:3
+            2,get,x,b,50,60;      | a | ^1
+            2,put,x,b,50,6;       | a | ^65.*c1.txt:3
+            2                     | a | ^0.*warning: \\S*c1.txt:3 is torn
             """)
     void aTornRowMayHaveHappened(String torn, String read, String pattern) throws IOException {
         String header = "process,f,key,value,start,end,outcome;";
@@ -245,13 +265,55 @@ class CheckJoinProperties {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            f,value,start,end;get,b,80,90; & f,value,start,end;put,a,10,20;put,b,30,4 | ^0.*c1.txt:3 is torn
-            f,value,start,end,error;put,a,1,2; & f,value,start,end,error;get,a,3,4;get,b,5,6 | ^1
-            {'f':'get','value':2,'start':8,'end':9}; & {'f':'put','value':1,'start':1,'end':2};{'f':'put','value':2,'start':3,'end':4 | ^0.*c1.txt:2 is torn
-            {:process 1 :type :invoke :f :read :time 8};{:process 1 :type :ok :f :read :value 2 :time 9}; & {:process 2 :type :invoke :f :write :value 2 :time 3 :no | ^0.*c1.txt:1 is torn
+            f,value,start,end;get,b,80,90; & f,value,start,end;put,a,10,20;put,b,30,4 | ^2.*c1.txt:3
+            f,value,start,end;put,a,10,20;get,a,30,40;put,b,50,6 & f,value,start,end;put,c,70,8 & f,val | ^0.*c0.txt:4 is torn.*c1.txt:2 is torn.*c2.txt:1 is torn
+            process,f,value,start,end,error;1,put,a,1,2;1,get,b,3,4;1,get,a,7,8 | ^1
+            process,f,key,value,start,end;1,get,x,1,3,4;1,put,y & process,f,key,value,start,end;2,get,y,1,3,4;2,put,x | ^2.*c0.txt:3.*c1.txt:3
+            {:process 1 :type :invoke :f :read :time 1};{:process 1 :value [;{:process 1 :type :ok :f :read :value 2 :time 9} | ^65
+            start,end,f,value,outcome;10,20,put,11,ok;30,40,get,1 | ^2.*c0.txt:3
+            Run 3, host a, seed 1;start,end,f,value,outcome;30,40,put,2 & f,value,start,end;get,22,70,80; | ^2.*c0.txt:3
+            f,value,start,end;put,a,1,2;get,a,3,4; & {'f':'get','value':2,'start':8,'end':9} | ^65.*c1.txt:1: --join needs files of one format
+            {'f':'get','value':2,'start':8,'end':9}; & {'f':'put','value':1,'start':1,'end':2};{'f':'put','value':2,'start':3,'end':4 | ^2.*c1.txt:2
+            {:process 1 :type :invoke :f :read :time 8};{:process 1 :type :ok :f :read :value 2 :time 9}; & {:process 2 :type :invoke :f :write :value 2 :time 3 :no | ^2.*c1.txt:1
             """)
     void everyFormatMayEndInATornLine(String files, String pattern) throws IOException {
         assertFinds(pattern, check(files, "--join"));
+    }
+
+    @Test
+    void aCompleteRowNeedsNoLineEnd() throws IOException {
+        String header = "f,key,value,start,end,result;";
+        String files = header + "write,x,1,10,20,; & " + header + "read,x,,30,40,1;read,x,,50,60,2";
+        assertFinds("^1(?!.*torn)", check(files, "--join", "--model", LastKey.class.getName()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            get,,3,4;f,value,start,end;put,a,1,2;get,a,5,6;                  | type=type          | ^65.*c0.txt:1: .*above the header
+            title;put,'a,b',3,;f,value,start,end;put,a,1,2;get,a,5,6;        | type=type          | ^65.*c0.txt:2: .*above the header
+            0,,3,4;f,value,start,end;1,a,1,2;0,a,5,6;                        | read=f:0,write=f:1 | ^65.*c0.txt:1: .*above the header
+            get,,3,4;f,value,from,upto;put,a,1,2;get,a,5,6;                  | start=from,end=upto | ^65.*c0.txt:1: .*above the header
+            Run,3,,;,,2026-01-01T00:00:00Z,;f,value,start,end;put,a,1,2;get,a,5,6; | type=type    | ^0
+            read,write;f,value,start,end;put,a,1,2;get,a,5,6;                | type=type          | ^0
+            """)
+    void aRowAboveTheHeaderIsNoTitle(String file, String fields, String pattern) throws IOException {
+        assertFinds(pattern, check(Map.of("c0.txt", file), "c0.txt", List.of("--field", fields, "--join")));
+        assertFinds(pattern, check(Map.of("c0.txt", file), "c0.txt", List.of("--field", fields)));
+    }
+
+    @Test
+    void oneFileIsOrderedByTimeOnlyIfItIsJoined() throws IOException {
+        String file = "<1 invoke write x a 5><1 ok write x a 6><2 invoke read x nil 1><2 ok read x nil 2>";
+        assertFinds("^0", check(file, "--join"));
+        assertFinds("^1", check(file));
+    }
+
+    @Test
+    void aPassIsUnknownIfTheTimeRanOutBeforeEachClientsOrderWasTried() throws IOException {
+        String files = "<1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x b 5>"
+                + " & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x a 5>";
+        SlowAtFirst.IS_FIRST.set(true);
+        assertFinds("^2", check(files, "--join", "--timeout", "300ms", "--model", SlowAtFirst.class.getName()));
     }
 
     /** The last line is an update that the other client reads. */
@@ -270,7 +332,7 @@ class CheckJoinProperties {
         assertFinds("^0", check(files + last, "--join"));
         for (int end = 1; end < last.length(); end++) {
             String output = check(files + last.substring(0, end), "--join");
-            // A row with an empty end time is complete, and indeterminate.
+            // A row whose last cell is empty is complete.
             String expected = last.charAt(end - 1) == ',' ? "(?s)0 .*|2 .* is torn.*" : "(?s)[02] .* is torn.*";
             assertTrue(output.matches(expected), last.substring(0, end) + "\n" + output);
         }
@@ -280,6 +342,7 @@ class CheckJoinProperties {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             <1 invoke read x nil 8><1 ok read x nil 9> & ;<2 invoke write x a 1><2 ok write x a 2> | --join | #4 process 2.*#1 process 1.*#1 is \\S*c0.txt:1\\s+#4 is \\S*c1.txt:2
             <1 invoke read x nil 8><1 ok read x nil 9> & ;<2 invoke write x a 1><2 ok write x a 2> | --json | "sources":\\{"1":\\{"file":"[^"]*c0.txt","line":1},"4":\\{"file":"[^"]*c1.txt","line":2}
+            [{'f':'put','value':1,'start':1,'end':2},{'f':'put','value':2,'start':3,'end':4}] & [{'f':'get','value':1,'start':5,'end':6}] | --join | ^1(?!.*from #).*#0 is \\S*c0.txt:1.*#2 is \\S*c1.txt:1
             f,value,start,end;get,,8,9; & f,value,start,end;put,a,1,2; | --join | #2 is \\S*c0.txt:2\\s+#4 is \\S*c1.txt:2
             {'f':'txn','value':[['append',1,1]],'start':1,'end':2}; & ;{'f':'txn','value':[['r',1,[7]]],'start':3,'end':4}; | --join | #3 is \\S*c1.txt:2
             {'f':'txn','value':[['append',1,1]],'start':1,'end':2}; & ;{'f':'txn','value':[['append',1]],'start':3,'end':4}; | --join | ^65.*c1.txt:2
@@ -376,6 +439,10 @@ class CheckJoinProperties {
 
     /** Returns the exit code and the output. */
     private static String check(Map<String, String> files, String... options) throws IOException {
+        return check(files, "", List.of(options));
+    }
+
+    private static String check(Map<String, String> files, String path, List<String> options) throws IOException {
         Path directory = Files.createTempDirectory("clients");
         try {
             for (Map.Entry<String, String> file : files.entrySet()) {
@@ -383,7 +450,8 @@ class CheckJoinProperties {
             }
             StringWriter output = new StringWriter();
             PrintWriter to = new PrintWriter(output);
-            Stream<String> words = Stream.concat(Stream.of("check", directory.toString()), Stream.of(options));
+            Stream<String> words =
+                    Stream.concat(Stream.of("check", directory.resolve(path).toString()), options.stream());
             return Main.execute(to, to, words.toArray(String[]::new)) + " " + output;
         } finally {
             try (Stream<Path> all = Files.walk(directory)) {

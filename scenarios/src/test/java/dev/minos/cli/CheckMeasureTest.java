@@ -157,6 +157,17 @@ class CheckMeasureTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2, not tested", "3, violated"})
+    void aReadThatIsConcurrentWithItsOwnWriteTestsNothing(int start, String result) throws IOException {
+        String rows = "process,f,value,start,end\n1,write,a,1,2\n1,read,," + start + ",4\n";
+        check(
+                "check",
+                "--measure",
+                Files.writeString(directory.resolve("rows.csv"), rows).toString());
+        assertTrue(out.toString().contains("%-20s %s".formatted("read your writes", result)), out::toString);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1wa 1wb 2ra 1wc 2rc, 0", "1wa 1wb 2ra 1wc 2ra, 2"})
     void aWriteThatALaggingReaderSkippedIsNotLost(String operations, int lost) throws IOException {
         assertEquals(1, check("check", "--measure", "--json", write(operations)));

@@ -24,8 +24,8 @@ public record Sources(NavigableMap<Long, String> files, Set<Long> sorted, List<T
         }
     }
 
-    /** A torn last line, which {@code hidesUpdate} if the history lacks an update that it may stand for. */
-    public record Tear(long line, boolean hidesUpdate) {}
+    /** A torn last line. It {@code hidesUpdate} if it may stand for one that the history lacks. */
+    public record Tear(long line, String warning, boolean hidesUpdate) {}
 
     public boolean isJoined() {
         return !files.isEmpty();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a file with the reader of its format and the rules of {@code --field}.
  *
- * @param joined further files of the same history
+ * @param joined all files of a joined history, from {@code file} on; empty if it is not joined
  */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined) {
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
@@ -84,8 +84,21 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
 
     /** The same with further notes. */
     public Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
+        if (!joined.isEmpty()) {
+            return JoinedFiles.read(this, naming, notes);
+        }
         FieldMapping mapping = mapping();
-        HistoryDraft draft = readAll(mapping, naming, bytesRead);
+        HistoryDraft draft = parse(mapping, bytesRead);
+        try {
+            mapping.finish(draft);
+            return report(draft, mapping, naming, notes);
+        } catch (BadInput e) {
+            throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    Report report(HistoryDraft draft, FieldMapping mapping, Naming naming, List<String> notes) {
+        interpret(draft, naming, options.forFile(file).keys());
         notes.forEach(draft::note);
         var read = draft.columns;
         return new Report(
@@ -150,28 +163,13 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     }
 
     List<HistoryFile> parts() {
-        return Stream.concat(Stream.of(file), joined.stream())
+        return (joined.isEmpty() ? Stream.of(file) : joined.stream())
                 .map(part -> new HistoryFile(part, options, fields))
                 .toList();
     }
 
-    private FieldMapping mapping() {
+    FieldMapping mapping() {
         return new FieldMapping(fields, options.forFile(file).keys());
-    }
-
-    private HistoryDraft readAll(FieldMapping mapping, Naming naming, LongConsumer bytesRead) throws IOException {
-        ReadOptions.Keys keys = options.forFile(file).keys();
-        if (!joined.isEmpty()) {
-            return new JoinedFiles(this, mapping).read(draft -> interpret(draft, naming, keys));
-        }
-        HistoryDraft draft = parse(mapping, bytesRead);
-        try {
-            mapping.finish(draft);
-            interpret(draft, naming, keys);
-        } catch (BadInput e) {
-            throw new HistoryFormatException(file.toString(), e.line(), String.valueOf(e.getMessage()));
-        }
-        return draft;
     }
 
     HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {

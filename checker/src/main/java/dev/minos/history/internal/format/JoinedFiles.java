@@ -2,71 +2,95 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.Format;
 import dev.minos.history.HistoryFormatException;
-import dev.minos.history.Operation;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Sources;
-import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.format.HistoryFile.Naming;
+import dev.minos.history.internal.format.HistoryFile.Report;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
-import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.CsvTable;
-import dev.minos.history.internal.rows.Header;
-import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.rows.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads several files as one history that is ordered by time. Lines are counted on from file to file, and an operation's
  * index is its line. One thread.
  *
- * <p>The update on a torn last line may have taken effect. It is indeterminate if the line still says what it was.
+ * <p>A last line without a line end is read like any other, and left out only if it is refused. A row of CSV may be refused
+ * only when all rows are interpreted, so the files are then read again.
  */
 final class JoinedFiles {
-    /** What a row must say of an update. */
-    private static final List<Column> REQUEST =
-            List.of(Column.PROCESS, Column.F, Column.KEY, Column.VALUE, Column.START);
+    private static final String REMOVE = "; remove such lines, or the file";
 
     private final HistoryFile source;
     private final FieldMapping mapping;
     private final Format format;
     private final JepsenEvents events;
+    /** The rows that an earlier attempt refused, by their files. */
+    private final Map<String, TornLine> refused;
+
     private final Sources sources = new Sources(new TreeMap<>(), new HashSet<>(), new ArrayList<>());
-    private final List<String> notes = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
     private final Set<Long> processes = new HashSet<>();
+    private final Set<Boolean> timeForms = new HashSet<>();
     private @Nullable Table table;
     private @Nullable Boolean ofRows;
-    private @Nullable Boolean hasNumericTimes;
-    private boolean hasKeys;
-    private boolean isRenumbered;
     private long lines;
     private int index;
 
-    JoinedFiles(HistoryFile source, FieldMapping mapping) throws IOException {
+    private JoinedFiles(HistoryFile source, Format format, Map<String, TornLine> refused) {
         this.source = source;
-        this.mapping = mapping;
-        format = syntax(source.parts());
+        this.format = format;
+        this.refused = refused;
+        mapping = source.mapping();
         events = new JepsenEvents(
-                source.options(),
+                source.options().forFile(source.file()),
                 format == Format.JEPSEN_EDN
                         ? JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN
                         : JepsenEvents.KeyField.ALWAYS_THE_KEY,
                 new FieldMapping(List.of("order=time"), source.options().keys()));
+    }
+
+    static Report read(HistoryFile source, Naming naming, List<String> notes) throws IOException {
+        Format format = syntax(source.parts());
+        for (HistoryFile part : source.parts()) {
+            requireFormat(part, format);
+        }
+        Map<String, TornLine> refused = new HashMap<>();
+        while (true) {
+            try {
+                return new JoinedFiles(source, format, refused).read(naming, notes);
+            } catch (HistoryFormatException e) {
+                TornLine last = format == Format.CSV ? TornLine.of(e) : null;
+                if (last == null || refused.put(e.file(), last) != null) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static void requireFormat(HistoryFile part, Format format) throws IOException {
+        String first = sample(part).strip().lines().findFirst().orElse("");
+        if (!first.isEmpty() && (syntax(List.of(part)) != format || !HistoryFile.hasNamedFields(format))) {
+            String problem = HistoryFile.detect(part.file()).format() == null
+                    ? "the file starts with '" + BadInput.brief(first) + "', which is no operation" + REMOVE
+                    : "--join needs files of one format: CSV, JSON or EDN";
+            throw new HistoryFormatException(part.file().toString(), 1, problem);
+        }
     }
 
     /** That of the first file that shows one. */
@@ -88,7 +112,7 @@ final class JoinedFiles {
         }
     }
 
-    HistoryDraft read(Consumer<HistoryDraft> interpret) throws IOException {
+    private Report read(Naming naming, List<String> furtherNotes) throws IOException {
         for (HistoryFile part : source.parts()) {
             try {
                 new Part(part).read();
@@ -97,9 +121,7 @@ final class JoinedFiles {
             }
         }
         try {
-            HistoryDraft draft = build();
-            interpret.accept(draft);
-            return draft;
+            return source.report(build(), mapping, naming, furtherNotes);
         } catch (BadInput e) {
             throw sources.refusal(source.file().toString(), e.line(), String.valueOf(e.getMessage()));
         }
@@ -110,11 +132,9 @@ final class JoinedFiles {
         private final HistoryFile part;
         private final long before = lines;
         private final Map<Long, Long> numbers = new HashMap<>();
-        /** The last event of each process, by its number in the file. */
-        private final Map<Object, Raw> latest = new HashMap<>();
-
         private Table rows = new Table('.');
         private @Nullable BigDecimal time;
+        private long lineWithoutOperation;
 
         Part(HistoryFile part) {
             this.part = part;
@@ -123,7 +143,6 @@ final class JoinedFiles {
         void read() throws IOException {
             sources.sorted().remove(before);
             if (!sample(part).isBlank()) {
-                requireFormat();
                 mapping.continueAfter(before);
                 if (format == Format.CSV) {
                     readCsv();
@@ -136,7 +155,7 @@ final class JoinedFiles {
                 OutcomeWords.refuseIgnoredColumn(rows.rows());
                 table.addAll(rows, before, part.file().toString());
                 lines = Math.max(
-                        lines, before + rows.rows().get(rows.rows().size() - 1).line());
+                        lines, table.rows().get(table.rows().size() - 1).line());
             }
             if (lines == before) {
                 notes.add(part.file() + " has no operation");
@@ -145,51 +164,18 @@ final class JoinedFiles {
             }
         }
 
-        private void requireFormat() throws IOException {
-            if (syntax(List.of(part)) == format && HistoryFile.hasNamedFields(format)) {
-                return;
-            }
-            String first =
-                    BadInput.brief(sample(part).strip().lines().findFirst().orElse(""));
-            throw new BadInput(
-                    1,
-                    HistoryFile.detect(part.file()).format() == null
-                            ? "the file starts with '" + first
-                                    + "', which is no operation; remove such lines, or the file"
-                            : "--join needs files of one format: CSV, JSON or EDN");
-        }
-
-        private byte[] bytes() throws IOException {
-            try (BufferedInputStream in = TextInput.open(part.file())) {
-                return in.readAllBytes();
-            }
-        }
-
         private void readCsv() throws IOException {
-            refuseRowsAboveHeader(sample(part));
-            byte[] bytes = bytes();
-            TornLine last = TornLine.of(bytes);
-            if (last == null || !last.isShortRow()) {
-                rows = csv(bytes);
-                if (last == null || !endsWithRow(last) || !TornLine.endsWithinACell(rows)) {
-                    return;
+            TornLine last = refused.get(part.file().toString());
+            if (last == null || !last.above().isBlank()) {
+                try (BufferedInputStream in = last == null ? TextInput.open(part.file()) : last.openAbove()) {
+                    rows = CsvTable.read(in, mapping.isIdentity() ? null : mapping);
                 }
             }
-            rows = csv(last.withCompleteCells());
-            tear(
-                    last,
-                    endsWithRow(last)
-                            && keepsUpdate(rows.rows().remove(rows.rows().size() - 1)));
-        }
-
-        private Table csv(byte[] bytes) throws IOException {
-            return CsvTable.read(
-                    new BufferedInputStream(new ByteArrayInputStream(bytes)), mapping.isIdentity() ? null : mapping);
-        }
-
-        private boolean endsWithRow(TornLine last) {
-            return !rows.rows().isEmpty()
-                    && rows.rows().get(rows.rows().size() - 1).line() == last.number();
+            if (last != null) {
+                tear(last.number(), "is left out: " + last.problem(), true);
+            } else if (rows.cutLine() > 0) {
+                tear(rows.cutLine(), "has fewer cells than the header", true);
+            }
         }
 
         private void readRecords() throws IOException {
@@ -200,18 +186,21 @@ final class JoinedFiles {
             try {
                 part.parse(mapping, bytes -> {});
             } catch (HistoryFormatException refusal) {
-                TornLine last = TornLine.of(bytes());
-                if (last == null
-                        || refusal.line() < last.number()
-                        || lines == before + last.number()
-                        || !last.isOpenRecord(format)) {
+                TornLine last = TornLine.of(refusal);
+                if (last == null || !last.isOnlyLossAfter(lines - before)) {
                     throw refusal;
                 }
-                tear(last, keepsUpdate(last));
+                tear(last.number(), "is left out", !last.isCompletion());
             }
         }
 
         private void add(Map<String, @Nullable Object> record, long line) {
+            if (lines == before && isNoOperation(record)) {
+                lineWithoutOperation = line;
+                return;
+            } else if (lineWithoutOperation > 0) {
+                throw new BadInput(lineWithoutOperation, "this is no operation" + REMOVE);
+            }
             if (ofRows == null) {
                 ofRows = format == Format.JSON && JsonHistoryReader.isRow(record);
             }
@@ -223,16 +212,22 @@ final class JoinedFiles {
             }
         }
 
+        /** Such as the settings of the run. With rules of {@code --field}, it may be an operation that they do not fit. */
+        private boolean isNoOperation(Map<String, @Nullable Object> record) {
+            return source.fields().isEmpty()
+                    && Collections.disjoint(record.keySet(), Set.of("time", "type", "f"))
+                    && !JsonHistoryReader.isRow(record);
+        }
+
         private void add(Raw event) {
-            if (event.time != null) {
-                requireOneFormOfTime(event.time instanceof Number, event.line - before);
+            // The unit and the origin of a number are unknown, so it cannot be compared with a date.
+            if (event.time != null && timeForms.add(event.time instanceof Number) && timeForms.size() > 1) {
+                throw new BadInput(event.line - before, "--join needs times of one form: all numbers, or all ISO 8601");
             }
             index = Math.max(index + 1, (int) event.line);
             event.index = index;
-            hasKeys |= event.key != null;
             if (Objects.requireNonNullElse(event.process, 0L) instanceof Long process) {
                 event.process = numbers.computeIfAbsent(process, JoinedFiles.this::unusedNumber);
-                latest.put(process, event);
             }
             events.add(event);
             if (event.process instanceof Long) {
@@ -244,106 +239,17 @@ final class JoinedFiles {
             }
         }
 
-        private void tear(TornLine last, boolean keepsUpdate) {
-            lines = before + last.number();
-            sources.tears().add(new Sources.Tear(lines, !keepsUpdate));
-            notes.add(part.file() + ":" + last.number() + " is torn (incomplete, as after a crash of the client), so "
-                    + (keepsUpdate ? "its operation is indeterminate" : "its operation is unknown"));
+        private void tear(long line, String effect, boolean hidesUpdate) {
+            lines = before + line;
+            String warning = part.file() + ":" + line + " is torn (it has no line end) and " + effect;
+            sources.tears().add(new Sources.Tear(lines, warning, hidesUpdate));
         }
-
-        /** Whether the history has the update that the line may stand for, or the line is no update. */
-        private boolean keepsUpdate(TornLine last) throws IOException {
-            Map<String, @Nullable Object> record = new HashMap<>();
-            mapping.divert((mapped, line) -> record.putAll(mapped));
-            try {
-                mapping.apply(last.number(), last.fields(format));
-            } catch (BadInput | IllegalArgumentException tooLittle) {
-                record.clear();
-            }
-            return Objects.requireNonNullElse(ofRows, JsonHistoryReader.isRow(record))
-                    ? keepsUpdate(JsonHistoryReader.row(last.number(), mapping.header(record), record))
-                    : keepsUpdate(JsonHistoryReader.event(before + last.number(), record));
-        }
-
-        private boolean keepsUpdate(Raw event) {
-            List<Raw> previous = event.process == null
-                    ? List.copyOf(latest.values())
-                    : latest.containsKey(event.process) ? List.of(latest.get(event.process)) : List.of();
-            String f = Functions.standard(JepsenEvents.name(event.f));
-            if (f.equals(Operation.READ)
-                    || (!previous.isEmpty() && previous.stream().allMatch(TimeOrder::invokes))) {
-                return true;
-            }
-            if (event.time == null && previous.size() == 1) {
-                event.time = previous.get(0).time;
-            }
-            boolean isKnown = TimeOrder.invokes(event)
-                    && event.process != null
-                    && event.time != null
-                    && event.f != null
-                    && isRequest(f, event.value)
-                    && (event.key != null || !hasKeys);
-            if (isKnown) {
-                add(event);
-            }
-            return isKnown;
-        }
-
-        private boolean keepsUpdate(Row torn) {
-            String f = Functions.standard(torn.word(Column.F));
-            Map<String, @Nullable Object> request = new LinkedHashMap<>();
-            for (Column column : REQUEST) {
-                request.put(column.label(), torn.text(column) == null ? null : torn.get(column));
-            }
-            boolean needsKey = torn.header().has(Column.KEY);
-            for (Row row : rows.rows()) {
-                needsKey |= row.header().has(Column.KEY);
-                String process = row.text(Column.PROCESS);
-                if (torn.text(Column.START) == null && process != null && process.equals(torn.text(Column.PROCESS))) {
-                    request.put(Column.START.label(), row.get(Column.START));
-                }
-            }
-            boolean isKnown = !f.isEmpty()
-                    && request.get(Column.START.label()) != null
-                    && isRequest(f, request.get(Column.VALUE.label()))
-                    && (torn.text(Column.KEY) != null || !needsKey);
-            if (isKnown && !f.equals(Operation.READ)) {
-                rows.add(JsonHistoryReader.row(torn.line(), mapping.header(request), request));
-            }
-            return isKnown || f.equals(Operation.READ);
-        }
-    }
-
-    /** A value that is missing may have been cut off, and so may the other field of a cas. */
-    private static boolean isRequest(String f, @Nullable Object value) {
-        return f.equals(Operation.CAS) ? value instanceof List<?> : value != null;
-    }
-
-    /** A client that was restarted may have written the header late. The reader would skip those rows as a title. */
-    private static void refuseRowsAboveHeader(String sample) {
-        CsvTable.Layout layout = CsvTable.layout(sample);
-        List<String> title =
-                sample.lines().limit(layout == null ? 0 : layout.titleLines()).toList();
-        for (int line = 0; layout != null && line < title.size(); line++) {
-            String[] cells = title.get(line).split("[" + layout.separator() + "]", -1);
-            if (List.of(cells).stream().anyMatch(cell -> Functions.isKnown(Header.plain(cell)))) {
-                throw new BadInput(line + 1, "this seems to be an operation, but it stands above the header");
-            }
-        }
-    }
-
-    /** The unit and the origin of a number are unknown, so it cannot be compared with a date. */
-    private void requireOneFormOfTime(boolean isNumeric, long line) {
-        if (hasNumericTimes != null && hasNumericTimes != isNumeric) {
-            throw new BadInput(line, "--join needs times of one form: all numbers, or all ISO 8601");
-        }
-        hasNumericTimes = isNumeric;
     }
 
     private long unusedNumber(long wanted) {
         long number = wanted;
         while (!processes.add(number)) {
-            isRenumbered = true;
+            notes.add("a process whose number an earlier file uses has a new number");
             number = Math.max(number + 1, processes.size());
         }
         return number;
@@ -359,13 +265,8 @@ final class JoinedFiles {
         mapping.finish(draft);
         draft.columns.sources = sources;
         draft.note("joined by their times, which must come from one clock: "
-                + sources.files().entrySet().stream()
-                        .map(file -> file.getValue() + " (from #" + (file.getKey() + 1) + ")")
-                        .collect(Collectors.joining(", ")));
+                + String.join(", ", sources.files().values()));
         notes.forEach(draft::note);
-        if (isRenumbered) {
-            draft.note("a process whose number an earlier file uses has a new number");
-        }
         return draft;
     }
 }

@@ -32,7 +32,7 @@ final class TimeOrder {
         }
     }
 
-    static boolean invokes(Raw raw) {
+    private static boolean invokes(Raw raw) {
         return JepsenEvents.name(raw.type).equalsIgnoreCase("invoke");
     }
 

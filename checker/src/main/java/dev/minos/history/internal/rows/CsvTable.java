@@ -106,13 +106,14 @@ public final class CsvTable {
     public static Table read(BufferedInputStream in, @Nullable Mapping mapping) throws IOException {
         String sample = TextInput.sample(in);
         Layout layout = layout(sample);
+        List<String> lines = sample.lines().limit(MOST_TITLE_LINES + 2).toList();
         if (mapping != null && !hasOperations(sample)) {
-            layout = HeaderSearch.layout(
-                    sample.lines().limit(MOST_TITLE_LINES + 2).toList(), SEPARATORS);
+            layout = HeaderSearch.layout(lines, SEPARATORS);
         }
         if (layout == null) {
             throw new BadInput(1, "expected a header row: process, f, key, value, start, end, outcome");
         }
+        HeaderSearch.refuseRowsAbove(lines, layout);
         byte[] last = ("\n" + LAST_LINE).getBytes(StandardCharsets.UTF_8);
         try {
             return new CsvTable(layout, mapping)
@@ -176,6 +177,8 @@ public final class CsvTable {
             header = header(line, Arrays.stream(cells).map(Cell::text).toList());
             return;
         }
+        // A line end at the end of the file gives an empty record.
+        table.cutLine = 0;
         if (isRule(cells) || repeats(names.names(), cells)) {
             return;
         }
@@ -185,7 +188,10 @@ public final class CsvTable {
                 throw new BadInput(
                         line, "a row starts with #; delete the row if it is commented out, otherwise remove the #");
             }
-        } else if (table.rows().isEmpty() && isUnits(row)) {
+            return;
+        }
+        table.cutLine = cells.length < names.names().size() ? line : 0;
+        if (table.rows().isEmpty() && isUnits(row)) {
             table.unit(row.word(Column.START));
         } else {
             checkWidth(row);

@@ -39,11 +39,6 @@ public final class Row {
         return header;
     }
 
-    /** How many cells it has. */
-    public int width() {
-        return cells.length;
-    }
-
     private @Nullable Cell at(int position) {
         return position < 0 || position >= cells.length ? null : cells[position];
     }

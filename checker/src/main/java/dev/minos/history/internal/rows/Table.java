@@ -21,6 +21,7 @@ public final class Table {
     private final List<String> notes = new ArrayList<>();
     private final char likelyDecimalMark;
     private int unitExponent = -1;
+    long cutLine;
 
     /** The decimal mark decides how {@code 1,250} and {@code 1.250} are read when no other number does. */
     public Table(char likelyDecimalMark) {
@@ -60,6 +61,11 @@ public final class Table {
 
     public List<Row> rows() {
         return rows;
+    }
+
+    /** The line of the last row if that has neither a line end nor as many cells as the header; otherwise 0. */
+    public long cutLine() {
+        return cutLine;
     }
 
     /** Whether some row appends to a text, so that every character of a value counts. */

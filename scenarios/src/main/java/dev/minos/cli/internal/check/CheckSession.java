@@ -40,7 +40,7 @@ public record CheckSession(
 
     /** Checks the files as one history, and returns the exit code. */
     public int runJoined(List<Path> files) {
-        int code = check(files.get(0), files.subList(1, files.size()), null, null, 1, 1);
+        int code = check(files.get(0), files, null, null, 1, 1);
         return finish(new ArrayList<>(List.of(code)));
     }
 
@@ -65,7 +65,7 @@ public record CheckSession(
             if (known != null) {
                 judged = known;
             } else {
-                judged = joined.isEmpty() ? judge.judge(file) : judge.judge(file, file, joined);
+                judged = joined.isEmpty() ? judge.judge(file) : judge.judgeJoined(joined);
             }
         } catch (HistoryFormatException e) {
             return unchecked(file, String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);

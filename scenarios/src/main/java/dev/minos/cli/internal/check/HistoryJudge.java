@@ -118,8 +118,15 @@ public record HistoryJudge(
         return judge(content, file, List.of());
     }
 
-    /** @param joined further files of the same history */
-    JudgedHistory judge(Path content, Path file, List<Path> joined) throws IOException {
+    /** A single run stays a run, whose history is complete and has a checker of its own. */
+    JudgedHistory judgeJoined(List<Path> files) throws IOException {
+        Path file = files.get(0);
+        boolean isRun =
+                files.size() == 1 && (RecordedRun.isRun(file.resolveSibling("")) || MaelstromRun.of(file) != null);
+        return isRun ? judge(file) : judge(file, file, files);
+    }
+
+    private JudgedHistory judge(Path content, Path file, List<Path> joined) throws IOException {
         Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
         if (!Files.exists(content) && RecordedRun.hasVerdict(directory)) {
             History none = History.builder().build();

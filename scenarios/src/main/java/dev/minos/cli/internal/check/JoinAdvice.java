@@ -61,8 +61,8 @@ final class JoinAdvice {
         if (operations > UnusedInput.MAX_OPERATIONS) {
             return warning + "They are too long to try whether --join changes the verdict";
         }
-        List<JudgedMode> results = FieldTrials.attempt(
-                judge, new HistoryFile(files.get(0), judge.reading(), judge.fields(), files.subList(1, files.size())));
+        List<JudgedMode> results =
+                FieldTrials.attempt(judge, new HistoryFile(files.get(0), judge.reading(), judge.fields(), files));
         if (results.isEmpty()) {
             return areDisjoint
                     ? warning + "They cannot be joined, which needs one format and a time for every event"

@@ -7,6 +7,7 @@ import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.Versions;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,27 +36,30 @@ final class SessionCoverage {
                 done.add(Guarantee.MONOTONIC_WRITES);
             }
         }
-        sessions.values().forEach(Set::clear);
+        Map<Integer, Map<Guarantee, Integer>> debts = new HashMap<>();
         Set<Guarantee> tested = EnumSet.noneOf(Guarantee.class);
         for (int op = 0; op < h.size; op++) {
-            // The guarantees that the next observation of this process could violate.
-            Set<Guarantee> owed = sessions.computeIfAbsent(key.process(op), p -> EnumSet.noneOf(Guarantee.class));
+            // The guarantees that an observation of this process could violate if it begins after that moment.
+            Map<Guarantee, Integer> owed = debts.computeIfAbsent(key.process(op), p -> new EnumMap<>(Guarantee.class));
             int value = key.saw(op);
-            if (value != Key.NONE) {
-                tested.addAll(owed);
-            }
+            int invoked = h.invoked[op];
+            owed.forEach((guarantee, since) -> {
+                if (value != Key.NONE && since < invoked) {
+                    tested.add(guarantee);
+                }
+            });
             if (value != Key.NONE && value != h.initial) {
-                owed.add(Guarantee.MONOTONIC_READS);
+                owed.merge(Guarantee.MONOTONIC_READS, h.completed[op], Math::min);
                 int writer = key.versions.onlySetter(value);
                 if (writer != Versions.NONE && afterWrite.get(writer)) {
-                    owed.add(Guarantee.MONOTONIC_WRITES);
+                    owed.merge(Guarantee.MONOTONIC_WRITES, h.completed[op], Math::min);
                 }
                 if (writer != Versions.NONE && afterRead.get(writer)) {
-                    owed.add(Guarantee.WRITES_FOLLOW_READS);
+                    owed.merge(Guarantee.WRITES_FOLLOW_READS, h.completed[op], Math::min);
                 }
             }
             if (h.required(op) && h.effect[op] != KEEP && h.values > 1) {
-                owed.add(Guarantee.READ_YOUR_WRITES);
+                owed.merge(Guarantee.READ_YOUR_WRITES, h.completed[op], Math::min);
             }
         }
         return tested;
