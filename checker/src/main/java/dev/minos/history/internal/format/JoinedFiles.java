@@ -97,8 +97,7 @@ final class JoinedFiles {
     private static Format syntax(List<HistoryFile> parts) throws IOException {
         HistoryFile telling = parts.get(0);
         for (HistoryFile part : parts) {
-            if (HistoryFile.detect(part.file()).format() != null
-                    && !sample(part).isBlank()) {
+            if (!sample(part).isBlank() && HistoryFile.detect(part.file()).format() != null) {
                 telling = part;
                 break;
             }

@@ -97,7 +97,7 @@ public record HistoryJudge(
         boolean isInput = file.equals(HistoryFiles.STANDARD_INPUT);
         if (!isInput && (!Files.exists(file) || Files.isRegularFile(file) || Files.isDirectory(file))) {
             MaelstromRun run = MaelstromRun.of(file);
-            return run == null ? judge(file, file) : run.judge(this, file);
+            return run == null ? judge(file, file, List.of()) : run.judge(this, file);
         }
         Path copy = Files.createTempFile("history-", "");
         try {
@@ -106,16 +106,12 @@ public record HistoryJudge(
             } else {
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
             }
-            return judge(copy, file);
+            return judge(copy, file, List.of());
         } catch (HistoryFormatException e) {
             throw e.in(file.toString());
         } finally {
             Files.delete(copy);
         }
-    }
-
-    JudgedHistory judge(Path content, Path file) throws IOException {
-        return judge(content, file, List.of());
     }
 
     /** A single run stays a run, whose history is complete and has a checker of its own. */
@@ -126,7 +122,8 @@ public record HistoryJudge(
         return isRun ? judge(file) : judge(file, file, files);
     }
 
-    private JudgedHistory judge(Path content, Path file, List<Path> joined) throws IOException {
+    /** @param joined all files of the history if it is joined */
+    JudgedHistory judge(Path content, Path file, List<Path> joined) throws IOException {
         Path directory = Objects.requireNonNullElse(file.getParent(), Path.of(""));
         if (!Files.exists(content) && RecordedRun.hasVerdict(directory)) {
             History none = History.builder().build();

@@ -9,10 +9,10 @@ import dev.minos.history.internal.format.HistoryFile;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -99,28 +99,22 @@ record JoinedOrder(History history, @Nullable String doubt, Sources sources) {
     }
 
     private boolean mayExplain(List<Sources.Tear> tears, JudgedMode mode) {
-        Set<Integer> later = new HashSet<>();
-        tears.forEach(tear -> later.addAll(notBefore(tear)));
+        Set<Integer> later = tears.stream().flatMap(this::notBefore).collect(Collectors.toSet());
         return mode.check().anomalies().stream()
                 .allMatch(one -> one.operations().isEmpty() || !Collections.disjoint(one.operations(), later));
     }
 
     /** The indexes of the operation on the torn line and of the completed ones that need not precede it. */
-    private Set<Integer> notBefore(Sources.Tear tear) {
-        long file = sources.start(tear.line());
+    private Stream<Integer> notBefore(Sources.Tear tear) {
+        IntPredicate isTorn = op -> history.invokedLine(op) == tear.line();
+        IntPredicate isOfFile = op -> sources.start(history.invokedLine(op)) == sources.start(tear.line());
         Map<Integer, Integer> lastInvoked = new HashMap<>();
         IntStream.range(0, history.size())
-                .filter(op -> sources.start(history.invokedLine(op)) == file && history.invokedLine(op) != tear.line())
+                .filter(isOfFile.and(isTorn.negate()))
                 .forEach(op -> lastInvoked.put(history.process(op), history.invoked(op)));
         int earliest = lastInvoked.isEmpty() ? 0 : Collections.min(lastInvoked.values());
-        Set<Integer> later = new HashSet<>();
-        for (int op = 0; op < history.size(); op++) {
-            boolean isOwn = lastInvoked.size() == 1 && sources.start(history.invokedLine(op)) == file;
-            if (history.invokedLine(op) == tear.line()
-                    || (!isOwn && history.completed(op) > earliest && history.completed(op) != History.NEVER)) {
-                later.add(history.index(op));
-            }
-        }
-        return later;
+        IntPredicate endsLater = op -> history.completed(op) > earliest && history.completed(op) != History.NEVER;
+        IntPredicate mayFollow = lastInvoked.size() == 1 ? endsLater.and(isOfFile.negate()) : endsLater;
+        return IntStream.range(0, history.size()).filter(isTorn.or(mayFollow)).mapToObj(history::index);
     }
 }

@@ -91,7 +91,7 @@ record MaelstromRun(Path directory, String log, String results) {
         ModelChoice given = usual.models();
         TransactionChoice levels = usual.transactions();
         if (given.name() != null || usual.maxStaleness() != null || usual.mode() != null) {
-            return usual.asking(reading, given, levels).judge(file, file);
+            return usual.asking(reading, given, levels).judge(file, file, List.of());
         }
         String asked = entry(log, "consistency-models", "[(\\[]:([^)\\]]+)");
         if (model != null
@@ -110,7 +110,7 @@ record MaelstromRun(Path directory, String log, String results) {
             }
         }
         ModelChoice models = new ModelChoice(model, given.initial(), given.nilRead());
-        return completed(usual.asking(reading, models, levels).judge(file, file), levels);
+        return completed(usual.asking(reading, models, levels).judge(file, file, List.of()), levels);
     }
 
     private JudgedHistory completed(JudgedHistory judged, TransactionChoice levels) {
