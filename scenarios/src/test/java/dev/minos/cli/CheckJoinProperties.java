@@ -191,6 +191,13 @@ class CheckJoinProperties {
     }
 
     @Test
+    void oneFileWithoutTimesIsCheckedInTheOrderOfItsLines() throws IOException {
+        String file =
+                "{'process':1,'type':'invoke','f':'read','key':'x'};{'process':1,'type':'ok','f':'read','key':'x','value':'a'};";
+        assertFinds("^1", check(file, "--join"));
+    }
+
+    @Test
     void sortingOneFileKeepsTheOrderOfEachProcess() throws IOException {
         String file = "<1 invoke write x a 1><1 ok write x a 5><1 invoke read x nil 5><1 ok read x nil 5>";
         assertFinds("^1", check(file, "--field", "order=time"));

@@ -119,7 +119,15 @@ public record HistoryJudge(
         Path file = files.get(0);
         boolean isRun =
                 files.size() == 1 && (RecordedRun.isRun(file.resolveSibling("")) || MaelstromRun.of(file) != null);
-        return isRun ? judge(file) : judge(file, file, files);
+        try {
+            return isRun ? judge(file) : judge(file, file, files);
+        } catch (HistoryFormatException cannotBeJoined) {
+            if (isRun || files.size() > 1) {
+                throw cannotBeJoined;
+            }
+            // One file needs no times, and may have any format.
+            return judge(file);
+        }
     }
 
     /** @param joined all files of the history if it is joined */
