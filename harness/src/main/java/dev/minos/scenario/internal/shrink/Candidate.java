@@ -1,6 +1,9 @@
 package dev.minos.scenario.internal.shrink;
 
+import dev.minos.fault.DiskTrouble;
+import dev.minos.fault.DiskTroubleFault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.ProcessFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.Remains;
 import java.time.Duration;
@@ -155,6 +158,25 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
             steps.set(0, delay.withTimes(delay.at(), Collections.min(List.of(delay.hold(), rounded(others)))));
         }
         return with(new Plan(steps), plan.isAdaptive() ? Duration.ZERO : Collections.min(List.of(tail, LONGEST_PAUSE)));
+    }
+
+    /**
+     * For a single node. The usual fix for an ignored disk error is to exit, and a kill would then find no process, which
+     * leaves the run unknown. So a kill that ends a single error becomes a restart.
+     */
+    Candidate restartingAfterErrors() {
+        Candidate result = this;
+        for (int i = 1; i < size(); i++) {
+            Plan.Step step = plan.steps().get(i);
+            if (step.start() == Plan.Start.INSTEAD
+                    && step.fault() instanceof ProcessFault kill
+                    && kill.verb() == ProcessFault.Verb.KILL
+                    && plan.steps().get(i - 1).fault() instanceof DiskTroubleFault error
+                    && error.trouble() instanceof DiskTrouble.Once) {
+                result = result.with(i, step.withFault(new ProcessFault(ProcessFault.Verb.RESTART, kill.target())));
+            }
+        }
+        return result;
     }
 
     /** With recorded times rounded. Written ones stay, since a few milliseconds may matter. */

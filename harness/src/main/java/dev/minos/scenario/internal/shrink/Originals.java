@@ -65,8 +65,9 @@ record Originals(
         }
         Candidate byRole = new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail())
                 .keeping(position -> onset.follows(starts.get(position)));
-        Candidate plain = alone.with(byRole.plan(), alone.tail()).readable();
         RunInfo info = RunInfo.read(run.path());
+        Candidate aimed = alone.with(byRole.plan(), alone.tail()).readable();
+        Candidate plain = info.clusterSize() == 1 ? aimed.restartingAfterErrors() : aimed;
         boolean canDelay = mayDelay
                 && info.clusterSize() > 1
                 && DELAYABLE.contains(info.network())

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans with triggers and roles. */
 final class CandidateTest {
@@ -65,6 +67,21 @@ final class CandidateTest {
                         "kill n5"),
                 cut.steps().stream().map(step -> step.fault().line()).toList());
         assertTrue(cut.length().toSeconds() < 6, cut.lines()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disk-error it once, restart all", "disk-error it fsync, kill all", "pause it, kill all"})
+    void onlyAKillAfterASingleErrorBecomesARestart(String first, String second) {
+        Plan plan = Plan.parse(List.of("0s +5s on file fsync: " + first, "instead 0s +1ms on write 10: kill all"));
+        assertEquals(
+                second,
+                new Candidate(plan, Duration.ZERO)
+                        .restartingAfterErrors()
+                        .plan()
+                        .steps()
+                        .get(1)
+                        .fault()
+                        .line());
     }
 
     @Test
