@@ -8,14 +8,15 @@ import java.util.Set;
  *
  * @param whole its faults up to the violation, aimed at roles
  * @param suspects after how many of them the cause is most likely complete
- * @param widenings the sets of changes that are worth trying, and that the store allows
+ * @param widenings the sets of changes that are worth trying, and that the store allows; the first, which may be
+ *     empty, suits any form that takes luck
  * @param lastResorts what is tried only if nothing else fails: the faults at the recorded nodes, and after those of
  *     earlier episodes
  */
 record Forms(Candidate whole, int suspects, List<Set<Widening>> widenings, List<Candidate> lastResorts) {
     /** For a plan of which nothing else is known. */
     static Forms of(Candidate whole) {
-        return new Forms(whole, whole.size(), List.of(), List.of());
+        return new Forms(whole, whole.size(), List.of(Set.of()), List.of());
     }
 
     /** The faults nearest to the evidence. */

@@ -77,7 +77,7 @@ record Originals(
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                plain.size() == 0 ? List.of() : Widening.sets(canDelay, seeksLoss),
+                plain.size() == 0 ? List.of(Set.of()) : Widening.sets(canDelay, seeksLoss),
                 Stream.of(
                                 alone.readable(),
                                 after(EarlierEpisodes.read(run.path()), alone).readable())

@@ -70,9 +70,9 @@ final class Repeating {
                 return form;
             }
         }
-        List<Candidate> candidates = new ArrayList<>(List.of(cut.inRounds(1), whole.inRounds(1)));
+        List<Candidate> candidates = new ArrayList<>();
         if (score(Candidate.NO_FAULT).failures > 0) {
-            candidates.add(0, Candidate.NO_FAULT);
+            candidates.add(Candidate.NO_FAULT);
         }
         for (Set<Widening> changes : forms.widenings()) {
             candidates.add(cut.widened(changes).inRounds(1));
@@ -117,10 +117,12 @@ final class Repeating {
         return form.inRounds(Math.min(rounds, within(LONGEST, form)));
     }
 
-    /** Returns a candidate that has passed with as many more rounds as it likely needs, and as the time allows. */
-    Candidate longer(Candidate candidate) {
-        return candidate.inRounds(
-                Math.max(candidate.rounds(), Math.min(MARGIN * candidate.rounds(), within(LONGEST, candidate))));
+    /** Returns a candidate that has missed with the first widenings, and with as many more rounds as it likely needs. */
+    Candidate longer(Candidate candidate, Forms forms) {
+        int rounds = Math.max(candidate.rounds(), Math.min(MARGIN * candidate.rounds(), within(LONGEST, candidate)));
+        return candidate
+                .widened(candidate.widenings().isEmpty() ? forms.widenings().get(0) : candidate.widenings())
+                .inRounds(rounds);
     }
 
     private int within(Duration time, Candidate form) {

@@ -61,7 +61,7 @@ final class Shrinking {
             if (likely != null) {
                 failing.add(likely);
                 reduce(likely, likely.size() == forms.whole().size() ? forms.suspects() : likely.size());
-                Candidate best = confirmed();
+                Candidate best = confirmed(forms);
                 boolean isSmallest =
                         best.plan().equals(failing.get(failing.size() - 1).plan());
                 return new Result(best, runs.rate(best), isSmallest && !isCutShort, true);
@@ -103,12 +103,12 @@ final class Shrinking {
     }
 
     /** The smallest candidate that fails in every replay, or else the one that fails most often. */
-    private Candidate confirmed() throws IOException, InterruptedException, Trials.Stopped {
+    private Candidate confirmed(Forms forms) throws IOException, InterruptedException, Trials.Stopped {
         Candidate smallest = failing.get(failing.size() - 1);
         if (runs.alwaysFails(smallest, replays)) {
             return smallest;
         }
-        failing.replaceAll(repeating::longer);
+        failing.replaceAll(candidate -> repeating.longer(candidate, forms));
         for (int i = failing.size() - 1; i >= 0; i--) {
             // Each further try is another chance to be lucky, so it needs one more failure.
             if (runs.alwaysFails(failing.get(i), replays + 1)) {
@@ -129,7 +129,9 @@ final class Shrinking {
 
     /** The likeliest to fail again, and of equals the smallest. The trials before the margin of rounds count only as a last resort. */
     private Candidate bestSoFar() {
-        return (failing.isEmpty() ? known() : failing.stream())
+        boolean areRefuted =
+                failing.stream().map(runs::rate).allMatch(rate -> rate.failed() == 0 && rate.replays() > 0);
+        return (areRefuted ? known() : failing.stream())
                 .max(Comparator.comparingDouble(
                                 (Candidate one) -> runs.rate(one).estimate())
                         .thenComparingInt(one -> -one.size()))

@@ -62,7 +62,7 @@ enum Widening {
     /**
      * Returns the sets of changes that are worth trying, the most promising first.
      *
-     * @param seeksLoss whether the failure is a lost write to a register, for which all sets have many keys
+     * @param seeksLoss whether the failure is a lost write to a register, for which all sets but the last have many keys
      */
     static List<Set<Widening>> sets(boolean canDelay, boolean seeksLoss) {
         List<Set<Widening>> sets = new ArrayList<>();
@@ -77,6 +77,7 @@ enum Widening {
                     .forEach(set::add);
             sets.add(set);
         }
+        sets.add(Set.of());
         return sets.stream().distinct().toList();
     }
 

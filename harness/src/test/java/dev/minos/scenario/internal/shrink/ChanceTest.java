@@ -157,7 +157,7 @@ final class ChanceTest {
                 .reproduce(new Forms(
                         new Candidate(plan, Duration.ZERO),
                         suspects,
-                        List.of(Set.of(Widening.DELAYED_LINKS)),
+                        List.of(Set.of(), Set.of(Widening.DELAYED_LINKS)),
                         List.of()))
                 .candidate();
         return new Shrunk(result.size(), trials.chanceOf(result), trials.runs);

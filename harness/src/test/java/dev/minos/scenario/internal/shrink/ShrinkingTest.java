@@ -197,6 +197,19 @@ final class ShrinkingTest {
     }
 
     @Test
+    void aLossThatWasProvenByLuckGetsManyKeys() throws Exception {
+        int[] luck = {2};
+        Clusters overwriting = new Clusters(
+                1,
+                (candidate, leader) ->
+                        candidate.size() == 3 && (candidate.widenings().contains(Widening.MANY_KEYS) || luck[0]-- > 0));
+        Shrinking.Result result = new Shrinking(overwriting, 3, 0)
+                .reproduce(new Forms(isolations(3), 3, Widening.sets(true, true), List.of()));
+        assertEquals(Set.of(Widening.MANY_KEYS), result.candidate().widenings());
+        assertEquals(new Rate(4, 0, 4), result.rate());
+    }
+
+    @Test
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
         assertEquals(
