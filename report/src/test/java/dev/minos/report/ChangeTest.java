@@ -99,6 +99,13 @@ class ChangeTest {
     }
 
     @Test
+    void aPassOfAnotherFindingsScenarioIsNoFix() throws IOException {
+        Path then = asReplay(Fixtures.forbidden(directory.resolve("then")), "-1", ",\"symptom\":\"diverged\"");
+        Path now = asReplay(Fixtures.repaired(directory.resolve("now")), "-1", ",\"symptom\":\"lost-writes\"");
+        assertTrue(page(then, now).contains("undecided. The faults differ"));
+    }
+
+    @Test
     void aPassWithFewerRoundsIsNoFix() throws IOException {
         Path then = asReplay(Fixtures.forbidden(directory.resolve("then")), "-1", ",\"rounds\":20");
         assertTrue(page(then, Fixtures.repaired(directory.resolve("now"))).contains("undecided. The faults differ"));

@@ -74,6 +74,12 @@ public record Change(Kind kind, String sentence) {
         if (later.run().info().rounds() < rounds) {
             return List.of("rounds: " + rounds);
         }
+        // The findings of one episode have scenarios of the same name.
+        String symptom = failed.run().info().symptom();
+        String laterSymptom = later.run().info().symptom();
+        if (symptom != null && laterSymptom != null && !symptom.equals(laterSymptom)) {
+            return List.of("symptom: " + symptom);
+        }
         List<String> missing = failed.faultsMissingIn(later);
         return missing.isEmpty() && rounds > 1 ? later.faultsRarerThanIn(before) : missing;
     }
