@@ -60,13 +60,16 @@ public final class Doubts {
             if (history.outcome(op) == Outcome.FAIL
                     && history.f(op).equals(Operation.CAS)
                     && (history.refused(op) || history.error(op) == null)
-                    && input.get(op).outcome() == Outcome.FAIL
-                    && !model.constrains(input.get(op))) {
+                    && isWithheld(model, input.get(op))) {
                 warnings.add("the model " + model.name() + " does not get failed operations, such as "
                         + name(history, op) + "; override constrains to check what they saw");
                 return;
             }
         }
+    }
+
+    private static boolean isWithheld(Model<?> model, Operation operation) {
+        return operation.outcome() == Outcome.FAIL && !model.constrains(operation);
     }
 
     private static void foreignRelease(History history, List<String> warnings) {

@@ -21,10 +21,13 @@ public final class ModelInput {
     }
 
     public Operation get(int op) {
-        if (isBuiltIn || model.verbatim()) {
-            return isBuiltIn ? history.operation(op) : history.recorded(op);
+        if (isBuiltIn) {
+            return history.operation(op);
         }
         Operation recorded = history.recorded(op);
+        if (model.verbatim()) {
+            return recorded;
+        }
         String f = history.f(op);
         boolean isEcho = f.equals(Operation.WRITE) && history.echoes(op);
         Operation given = copy(recorded, f, isEcho ? null : recorded.result(), recorded);

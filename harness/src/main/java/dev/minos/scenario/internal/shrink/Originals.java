@@ -14,6 +14,7 @@ import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -90,13 +91,16 @@ record Originals(
         Scenario scenario = stop != null && stop.nanos() <= info.endedNanos()
                 ? recorded.scenario()
                 : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
-        // Rounds make up for the work that earlier episodes had done on the cluster.
-        boolean isAged = ClusterAge.read(run.path()).writes() > 0 && plain.rounds() == 1;
-        Duration took = Duration.ofNanos(
-                Math.max(info.endedNanos() - roles.phaseNanos(), plain.time().toNanos()));
-        Candidate untried = isAged ? plain.inRounds(Repeating.untriedRounds(plain, took)) : plain;
+        Candidate untried = untried(run, plain, Duration.ofNanos(info.endedNanos() - roles.phaseNanos()));
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
         return new Originals(scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE));
+    }
+
+    /** Rounds make up for the work that earlier episodes had done on the cluster. */
+    private static Candidate untried(RunDirectory run, Candidate faults, Duration took) throws IOException {
+        boolean isAged = ClusterAge.read(run.path()).writes() > 0 && faults.rounds() == 1;
+        Duration round = Collections.max(List.of(took, faults.time()));
+        return isAged ? faults.inRounds(Repeating.untriedRounds(faults, round)) : faults;
     }
 
     static Candidate faults(Scenario scenario) {

@@ -1,6 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.Fault;
+import dev.minos.fault.LinkFault;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
@@ -18,7 +19,7 @@ enum Widening {
     DELAYED_LINKS {
         @Override
         void apply(ScenarioBuilder draft) {
-            draft.plan = Plan.of(new Plan.Step(Duration.ZERO, draft.plan.length(), Fault.parse(ALL_LINKS + DELAY)))
+            draft.plan = Plan.of(new Plan.Step(Duration.ZERO, draft.plan.length(), DELAY))
                     .and(draft.plan);
         }
     },
@@ -40,8 +41,7 @@ enum Widening {
     };
 
     private static final int KEYS = 500;
-    private static final String ALL_LINKS = "slow all>all ";
-    private static final String DELAY = "20ms";
+    private static final LinkFault DELAY = (LinkFault) Fault.parse("slow all>all 20ms");
     /** A run waits only a little longer for its clients to stop. */
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
 
@@ -86,6 +86,8 @@ enum Widening {
     }
 
     static boolean delaysLinks(Plan.Step step) {
-        return step.fault().line().startsWith(ALL_LINKS);
+        return step.fault() instanceof LinkFault fault
+                && fault.trouble().verb().equals(DELAY.trouble().verb())
+                && fault.patterns().equals(DELAY.patterns());
     }
 }
