@@ -6,38 +6,21 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Tools;
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.namespace.Inside;
-import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;
 import java.io.PrintStream;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The rules of {@code failing_calls.py} hold on an ext4 that is full or whose device fails, and on the disk. */
+/** The rules of {@code failing_calls.py} hold on the disk when it is full or fails. {@link FileCallsIT} checks them on ext4. */
 class FailingCallsIT {
     @BeforeEach
     void assumePython() {
         assumeTrue(Tools.find("python3").isPresent(), "python3 is missing");
-    }
-
-    @Test
-    @TakesLong
-    void theRulesHoldOnExt4(@TempDir Path directory) throws Exception {
-        assumeTrue(Tools.find("mkfs.ext4").isPresent(), "mkfs.ext4 is missing");
-        assumeTrue(
-                Files.isWritable(Path.of("/dev/loop-control"))
-                        && Commands.run(List.of("unshare", "--mount", "true")).code() == 0,
-                "mounting a loop device needs root");
-        Commands.Result result =
-                Commands.run(List.of("unshare", "--mount", "python3", script(), "ext4", "" + directory, "1", "8"));
-        assertEquals(0, result.code(), result::complaint);
     }
 
     @Test
@@ -77,7 +60,7 @@ class FailingCallsIT {
         }
     }
 
-    private static String script() throws URISyntaxException {
+    static String script() throws URISyntaxException {
         return Path.of(Objects.requireNonNull(FailingCallsIT.class.getResource("failing_calls.py"))
                         .toURI())
                 .toString();

@@ -25,6 +25,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.LifecycleContext;
 import net.jqwik.api.lifecycle.SkipExecutionHook;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /** The disk against the kernel's own file system. The calls are made in Python, because Java lacks most of them. */
@@ -91,6 +92,21 @@ class FileCallsIT {
                     node.data().resolve("ours").toString(),
                     "" + seed);
         }
+    }
+
+    /** It shares a class with the next test, so that they never overlap: sync(2) would clean the pages that must fail. */
+    @Test
+    @TakesLong
+    void theRulesOfFailingCallsHoldOnExt4(@TempDir Path directory) throws Exception {
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is missing");
+        assumeTrue(Tools.find("mkfs.ext4").isPresent(), "mkfs.ext4 is missing");
+        assumeTrue(
+                Files.isWritable(Path.of("/dev/loop-control"))
+                        && Commands.run(List.of("unshare", "--mount", "true")).code() == 0,
+                "mounting a loop device needs root");
+        Commands.Result result = Commands.run(
+                List.of("unshare", "--mount", "python3", FailingCallsIT.script(), "ext4", "" + directory, "1", "8"));
+        assertEquals(0, result.code(), result::complaint);
     }
 
     @Test
