@@ -23,7 +23,7 @@ SEARCHES = (
     "--parts planted --limit 180",
     "--parts alarms --limit 180 none paxos-none txn-none",
     "--parts alarms --limit 240 minos etcd",
-    "--parts benchmark --set-aside --seed 101 --replays 5",
+    "--parts benchmark --set-aside --seed 101",
     "--parts benchmark --seed 101 raft txn",
 )
 

@@ -39,11 +39,9 @@ def group(title: str, trials: list[Trial]) -> list[str]:
 
 
 def seeds(trials: list[Trial]) -> list[str]:
-    findings = [finding for trial in trials for finding in trial["found"] if finding.get("replays")]
     return [
         f"`{trials[0]['subject']}`",
         ", ".join("missed" if time is None else f"{time:.0f} s" for time in map(detection, trials)),
-        ", ".join(f"{finding['reproduced']} of {finding['replays']}" for finding in findings),
     ]
 
 
@@ -77,7 +75,7 @@ def search(trials: list[Trial]) -> str:
             group("in Minos' nodes", having("PLANTED")),
         ),
         table(
-            ["bug that is set aside", "time, by seed", "replays that reproduced it"],
+            ["bug that is set aside", "time, by seed"],
             *(seeds([trial for trial in aside if trial["subject"] == name]) for name in names),
         ),
         table(
@@ -105,6 +103,51 @@ def writes(rows: list[dict[str, str]]) -> str:
     )
 
 
+def by_subject(steps: list[Trial]) -> dict[str, Trial]:
+    merged: dict[str, Trial] = {}
+    for step in steps:
+        merged.setdefault(step["subject"], {}).update(step)
+    return merged
+
+
+def recurs(key: str, run: Trial) -> bool:
+    """The violations of linearizability in one read mode are one symptom."""
+    family = "".join(key.partition("/order/")[:2])
+    return any("".join(shown.partition("/order/")[:2]) == family for shown in run["symptoms"])
+
+
+def reproduced(findings: list[Trial]) -> list[str]:
+    """The figures of one finding, or of several."""
+    runs = [(recurs(finding["key"], run), run) for finding in findings for run in finding["runs"]]
+    same = sum(is_same for is_same, _ in runs)
+    codes = [run["exit"] for finding in findings for run in finding.get("fixed", [])]
+    words = {0: "passed", 1: "**failed**"}
+    is_one = len(findings) == 1
+    return [
+        f"{statistics.median(finding['made'] for finding in findings):.0f} s",
+        f"{same} of {len(runs)}" if is_one else share(same, len(runs)),
+        str(sum(bool(run["symptoms"]) and not is_same for is_same, run in runs)),
+        f"{statistics.median(run['seconds'] for _, run in runs):.0f} s",
+        ", ".join(words.get(code, "**no verdict**") for code in codes) if is_one
+        else f"{codes.count(0)} of {len(findings)} passed",
+    ]
+
+
+def reproductions(steps: list[Trial]) -> str:
+    findings = list(by_subject(steps).values())
+    if not findings:
+        return "This has not been measured.\n"
+    groups = {"tuned": [finding for finding in findings if finding["tuned"]],
+              "set aside": [finding for finding in findings if not finding["tuned"]], "all": findings}
+    return f"Measured on commit {', '.join(sorted({step['minos'] for step in steps}))}.\n\n" + table(
+        ["bug", "symptom", "time of `shrink`", "runs with that symptom", "runs that failed otherwise", "median run",
+         "fixed store"],
+        *([f"`{finding['subject']}`" + " (tuned)" * finding["tuned"], f"`{finding['key'].partition('/code')[0][:30]}`",
+           *reproduced([finding])] for finding in findings),
+        *([title, "", *reproduced(members)] for title, members in groups.items() if len(members) > 1),
+    )
+
+
 def lines(file: Path) -> list[str]:
     return file.read_text().splitlines() if file.exists() else []
 
@@ -119,6 +162,7 @@ def texts(data: Path) -> dict[str, str]:
     return {
         "search.md": source + search(read(data / "search.jsonl")),
         "benchmarks.md": source + (writes(rows) if rows else "This has not been measured.\n"),
+        "reproductions.md": reproductions(read(data / "reproductions.jsonl")),
     }
 
 

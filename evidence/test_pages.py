@@ -10,7 +10,7 @@ HERE = Path(__file__).resolve().parent
 
 
 def trial(subject: str, found: list[float], *tags: str) -> pages.Trial:
-    findings = [{"description": "lost writes", "seconds": seconds, "replays": 5, "reproduced": 4} for seconds in found]
+    findings = [{"description": "lost writes", "seconds": seconds} for seconds in found]
     return {"part": "BENCHMARK", "subject": subject, "tags": tags, "limit": 180, "seconds": 60, "found": findings}
 
 
@@ -24,7 +24,7 @@ class PagesTest(unittest.TestCase):
         ])
         self.assertIn("| set aside, of all three stores | 1 of 4 (25 %) | 30 s | `a`, `b` (2) |", page)
         self.assertIn("| of these, in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
-        self.assertIn("| `a` | 30 s, missed | 4 of 5, 4 of 5 |", page)
+        self.assertIn("| `a` | 30 s, missed |\n", page)
         self.assertIn("| in Minos' nodes | not measured |", page)
 
     def test_the_transaction_store_has_rows_of_its_own(self) -> None:
@@ -55,6 +55,19 @@ class PagesTest(unittest.TestCase):
         rows = [{"store": key, "clients": "1", "writes-per-second": str(rate)} for key in rates for rate in rates[key]]
         self.assertIn("| Minos, /key/ | 300 (100 to 900), **1.50** |", pages.writes(rows))
         self.assertIn("| etcd 3.4, HTTP | 200 (200 to 1,000) |", pages.writes(rows))
+
+    def test_only_a_run_with_the_symptom_reproduces_a_finding(self) -> None:
+        def steps(subject: str, key: str, shown: list[list[str]], code: int) -> list[pages.Trial]:
+            known = {"subject": subject, "tuned": subject == "a", "minos": "abc"}
+            runs = [{"seconds": 10 * number, "symptoms": keys} for number, keys in enumerate(shown, start=1)]
+            return [known | {"key": key, "made": 90, "runs": runs}, known | {"fixed": [{"exit": code}]}]
+
+        page = pages.reproductions(
+            steps("a", "lost-writes", [["diverged", "lost-writes"], ["diverged"], []], 0)
+            + steps("b", "get/order/other", [["get/order/stale"], ["stale/order/other"]], 2))
+        self.assertIn("| `a` (tuned) | `lost-writes` | 90 s | 1 of 3 | 1 | 20 s | passed |", page)
+        self.assertIn("| `b` | `get/order/other` | 90 s | 1 of 2 | 1 | 15 s | **no verdict** |", page)
+        self.assertIn("| all |  | 90 s | 2 of 5 (40 %) | 2 | 20 s | 1 of 2 passed |", page)
 
     def test_the_pages_show_the_data(self) -> None:
         for name, text in pages.texts(HERE / "data").items():
