@@ -65,6 +65,17 @@ def find(bug: Bug) -> Record:
             return dict(found[0])
         if seed is not None and all(search["seed"] != seed for search in searches):
             bug.search(seed, results)
+    return written(bug)
+
+
+def written(bug: Bug) -> Record:
+    """Stands in for a finding of a bug that no search has found: a failed run of the bug's own scenario."""
+    scenario, out = ROOT / "evidence" / "scenarios" / f"{bug.name}.yaml", bug.work / f"{bug.name}-written"
+    for _ in SEEDS if scenario.exists() else []:
+        for run in runs(out):
+            if findings := nemesis.queries(ROOT)("findings", run):
+                return {"key": findings[0]["key"], "run": str(run), "strategy": "written"}
+        bug.minos(False, out, "run", scenario)
     raise Problem(f"No search has found {bug.name}.")
 
 
@@ -80,7 +91,8 @@ def reproduce(bug: Bug, out: Path, times: int) -> Record:
     """Only the replays after `shrink` count, and their symptoms are compared here, not by Minos."""
     finding = find(bug)
     symptom = "symptom: '" + finding["key"].replace("'", "''") + "'\n"
-    [episode] = [file for file in (bug.work / finding["run"]).glob("finding*.yaml") if symptom in file.read_text()]
+    failed = bug.work / finding["run"]
+    episode = next((file for file in failed.glob("finding*.yaml") if symptom in file.read_text()), failed)
     began = time.monotonic()
     bug.minos(False, out / "shrink", "shrink", episode)
     made = round(time.monotonic() - began)
@@ -88,8 +100,8 @@ def reproduce(bug: Bug, out: Path, times: int) -> Record:
     scenario = next((out / "shrink").glob("shrink/2*/finding.yaml"), episode)
     bug.minos(False, out / "before", "replay", scenario, f"--times={times}")
     query = nemesis.queries(ROOT)
-    return {"key": finding["key"], "strategy": finding["strategy"], "made": made, "text": scenario.read_text(),
-            "scenario": str(scenario.relative_to(bug.work)),
+    return {"key": finding["key"], "strategy": finding["strategy"], "made": made, "scenario": str(scenario.relative_to(bug.work)),
+            "text": scenario.read_text() if scenario.is_file() else "",
             "runs": [{"seconds": seconds(run), "symptoms": [shown["key"] for shown in query("shown", run)]}
                      for run in runs(out / "before")]}
 
