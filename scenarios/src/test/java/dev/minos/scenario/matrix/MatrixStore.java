@@ -180,8 +180,9 @@ final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag
         }
         boolean isFirst = asked.add(List.of(node, mode, key));
         boolean isReplica = mode.equals(REPLICA);
+        boolean mayLag = !cell.claim().impliesLinearizability() && cell.claim() != Guarantee.READ_AFTER_WRITE;
         return switch (cell.misbehaviour()) {
-            case CATCHES_UP -> isFirst && (isReplica || !cell.claim().impliesLinearizability()) ? null : latest;
+            case CATCHES_UP -> isFirst && (isReplica || mayLag) ? null : latest;
             case FORGETS -> null;
             case ROLLS_BACK -> early(key);
             case EMPTIES_REPLICA -> isReplica ? null : latest;
