@@ -72,11 +72,16 @@ def written(bug: Bug) -> Record:
     """Stands in for a finding of a bug that no search has found: a failed run of the bug's own scenario."""
     scenario, out = ROOT / "evidence" / "scenarios" / f"{bug.name}.yaml", bug.work / f"{bug.name}-written"
     for _ in SEEDS if scenario.exists() else []:
-        for run in runs(out):
-            if findings := nemesis.queries(ROOT)("findings", run):
-                return {"key": findings[0]["key"], "run": str(run), "strategy": "written"}
-        bug.minos(False, out, "run", scenario)
+        if not failures(out):
+            bug.minos(False, out, "run", scenario)
+    if found := failures(out):
+        return found[0]
     raise Problem(f"No search has found {bug.name}.")
+
+
+def failures(out: Path) -> list[Record]:
+    return [{"key": finding["key"], "run": str(run), "strategy": "written"}
+            for run in runs(out) for finding in nemesis.queries(ROOT)("findings", run)]
 
 
 def runs(out: Path) -> list[Path]:
@@ -100,8 +105,8 @@ def reproduce(bug: Bug, out: Path, times: int) -> Record:
     scenario = next((out / "shrink").glob("shrink/2*/finding.yaml"), episode)
     bug.minos(False, out / "before", "replay", scenario, f"--times={times}")
     query = nemesis.queries(ROOT)
-    return {"key": finding["key"], "strategy": finding["strategy"], "made": made, "scenario": str(scenario.relative_to(bug.work)),
-            "text": scenario.read_text() if scenario.is_file() else "",
+    return {"key": finding["key"], "strategy": finding["strategy"], "made": made,
+            "scenario": str(scenario.relative_to(bug.work)), "text": scenario.read_text() if scenario.is_file() else "",
             "runs": [{"seconds": seconds(run), "symptoms": [shown["key"] for shown in query("shown", run)]}
                      for run in runs(out / "before")]}
 
