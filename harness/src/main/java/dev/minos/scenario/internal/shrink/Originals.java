@@ -26,9 +26,16 @@ import java.util.stream.Stream;
  * @param untried what is offered while no replay has been made
  * @param nearest see {@link Onset#nearest}
  * @param patience how long final checks may take to show the failure again
+ * @param earlierWrites how many the cluster had acknowledged before the run
  */
 record Originals(
-        Scenario scenario, long seed, Forms forms, Candidate untried, List<String> nearest, Duration patience) {
+        Scenario scenario,
+        long seed,
+        Forms forms,
+        Candidate untried,
+        List<String> nearest,
+        Duration patience,
+        long earlierWrites) {
     /** The networks of which any link can be delayed. */
     private static final Set<String> DELAYABLE = Set.of("proxy", "namespace", "messages");
 
@@ -48,7 +55,7 @@ record Originals(
     static Originals of(Scenario replay, long seed) {
         Candidate all = faults(replay).readable();
         return new Originals(
-                replay, seed, Forms.of(all), all, List.of(), replay.timing().settleWithin());
+                replay, seed, Forms.of(all), all, List.of(), replay.timing().settleWithin(), 0);
     }
 
     /** @param mayDelay whether the user has allowed delays as faults */
@@ -75,10 +82,11 @@ record Originals(
                 && plain.plan().steps().stream().noneMatch(Widening::delaysLinks);
         boolean seeksLoss = kind.equals(FailureKind.LOST_WRITES)
                 && recorded.scenario().workload().kind().isOfRegisters();
+        long earlierWrites = ClusterAge.read(run.path()).writes();
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                plain.size() == 0 ? List.of(Set.of()) : Widening.sets(canDelay, seeksLoss),
+                plain.size() == 0 ? List.of(Set.of()) : Widening.sets(canDelay, seeksLoss, earlierWrites > 0),
                 Stream.of(
                                 alone.readable(),
                                 after(EarlierEpisodes.read(run.path()), alone).readable())
@@ -91,16 +99,16 @@ record Originals(
         Scenario scenario = stop != null && stop.nanos() <= info.endedNanos()
                 ? recorded.scenario()
                 : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
-        Candidate untried = untried(run, plain, Duration.ofNanos(info.endedNanos() - roles.phaseNanos()));
+        Duration took = Duration.ofNanos(info.endedNanos() - roles.phaseNanos());
+        Candidate untried = earlierWrites > 0 && plain.rounds() == 1 ? inUntriedRounds(plain, took) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
-        return new Originals(scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE));
+        return new Originals(
+                scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE), earlierWrites);
     }
 
     /** Rounds make up for the work that earlier episodes had done on the cluster. */
-    private static Candidate untried(RunDirectory run, Candidate faults, Duration took) throws IOException {
-        boolean isAged = ClusterAge.read(run.path()).writes() > 0 && faults.rounds() == 1;
-        Duration round = Collections.max(List.of(took, faults.time()));
-        return isAged ? faults.inRounds(Repeating.untriedRounds(faults, round)) : faults;
+    private static Candidate inUntriedRounds(Candidate faults, Duration took) {
+        return faults.inRounds(Repeating.untriedRounds(faults, Collections.max(List.of(took, faults.time()))));
     }
 
     static Candidate faults(Scenario scenario) {
@@ -144,9 +152,6 @@ record Originals(
             draft.name = name;
             draft.plan = candidate.plan();
             draft.rounds = candidate.rounds();
-            if (candidate.size() > 0) {
-                candidate.widenings().forEach(change -> change.apply(draft));
-            }
             draft.timing = new Timing(
                     timing.warmUp(),
                     time,
@@ -155,6 +160,9 @@ record Originals(
                     timing.endless(),
                     timing.statesRecovery(),
                     timing.writeback());
+            if (candidate.size() > 0) {
+                candidate.widenings().forEach(change -> change.apply(draft, earlierWrites));
+            }
             draft.seed = seed;
             // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
             // for.

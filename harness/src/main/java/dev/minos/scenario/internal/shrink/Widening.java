@@ -18,7 +18,7 @@ enum Widening {
     /** Elections, repairs of logs and commits all take longer, on any machine. */
     DELAYED_LINKS {
         @Override
-        void apply(ScenarioBuilder draft) {
+        void apply(ScenarioBuilder draft, long earlierWrites) {
             draft.plan = Plan.of(new Plan.Step(Duration.ZERO, draft.plan.length(), DELAY))
                     .and(draft.plan);
         }
@@ -26,7 +26,7 @@ enum Widening {
     /** A request that a fault holds up is still waiting when the fault ends. */
     PATIENT_CLIENTS {
         @Override
-        void apply(ScenarioBuilder draft) {
+        void apply(ScenarioBuilder draft, long earlierWrites) {
             Duration outlasting = Collections.min(
                     List.of(Candidate.rounded(draft.plan.length()).plusSeconds(1), LONGEST_TIMEOUT));
             raise(draft, 1, outlasting);
@@ -35,8 +35,15 @@ enum Widening {
     /** A write that is lost is not overwritten before the final reads can prove the loss. */
     MANY_KEYS {
         @Override
-        void apply(ScenarioBuilder draft) {
+        void apply(ScenarioBuilder draft, long earlierWrites) {
             raise(draft, KEYS, Duration.ZERO);
+        }
+    },
+    /** The store has reached the state that earlier episodes had left, such as its first snapshot. */
+    EARLIER_WRITES {
+        @Override
+        void apply(ScenarioBuilder draft, long earlierWrites) {
+            EarlierWrites.restore(draft, earlierWrites);
         }
     };
 
@@ -45,7 +52,7 @@ enum Widening {
     /** A run waits only a little longer for its clients to stop. */
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
 
-    abstract void apply(ScenarioBuilder draft);
+    abstract void apply(ScenarioBuilder draft, long earlierWrites);
 
     private static void raise(ScenarioBuilder draft, int keys, Duration timeout) {
         Workload old = draft.workload;
@@ -63,17 +70,20 @@ enum Widening {
      * Returns the sets of changes that are worth trying, the most promising first.
      *
      * @param seeksLoss whether the failure is a lost write to a register, for which all sets but the last have many keys
+     * @param isAged whether the cluster had taken writes before the failed run
      */
-    static List<Set<Widening>> sets(boolean canDelay, boolean seeksLoss) {
+    static List<Set<Widening>> sets(boolean canDelay, boolean seeksLoss, boolean isAged) {
         List<Set<Widening>> sets = new ArrayList<>();
         for (List<Widening> changes : List.of(
                 List.<Widening>of(),
+                List.of(EARLIER_WRITES),
                 List.of(DELAYED_LINKS, PATIENT_CLIENTS),
                 List.of(DELAYED_LINKS),
                 List.of(PATIENT_CLIENTS))) {
             Set<Widening> set = seeksLoss ? EnumSet.of(MANY_KEYS) : EnumSet.noneOf(Widening.class);
             changes.stream()
                     .filter(change -> canDelay || change != DELAYED_LINKS)
+                    .filter(change -> isAged || change != EARLIER_WRITES)
                     .forEach(set::add);
             sets.add(set);
         }

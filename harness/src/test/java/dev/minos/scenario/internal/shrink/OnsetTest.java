@@ -5,13 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.result.ClusterAge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,6 +106,27 @@ final class OnsetTest {
         Files.writeString(run.resolve("run.json"), "{\"seed\":1,\"ended\":2000000000}");
         new ClusterAge(writes, List.of()).write(run);
         assertEquals(rounds, originals(false).untried().rounds());
+    }
+
+    /** The clients write 1.5 times a second. */
+    @ParameterizedTest
+    @CsvSource({"6, 1, 4000", "300, 40, 5000", "1990, 133, 10000", "900000, 133, 20000"})
+    void oneFormRepeatsTheWritesOfEarlierEpisodesBeforeItsFaults(int writes, int rate, int warmUpMillis)
+            throws IOException {
+        fault("pause n1", 1);
+        Originals fresh = read(3, 4, 2, "1s +1s pause n1");
+        assertEquals(Set.of(Duration.ZERO), warmUps(fresh).keySet());
+
+        new ClusterAge(writes, List.of()).write(run);
+        Scenario aged = Objects.requireNonNull(warmUps(originals(false)).get(Duration.ofMillis(warmUpMillis)));
+        assertEquals(rate, aged.workload().groups().get(0).rate());
+        assertEquals(aged, ScenarioFile.parse("s.yaml", ScenarioYaml.text(aged)));
+    }
+
+    private static Map<Duration, Scenario> warmUps(Originals originals) {
+        return originals.forms().widenings().stream()
+                .map(set -> originals.with("wide", originals.forms().whole().widened(set)))
+                .collect(Collectors.toMap(scenario -> scenario.timing().warmUp(), one -> one, (first, next) -> first));
     }
 
     @Test
