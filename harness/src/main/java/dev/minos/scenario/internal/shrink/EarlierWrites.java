@@ -7,10 +7,13 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.time.Duration;
 
 /**
- * Repeats, in a warm-up, as many writes as a cluster had taken before its episode. Rounds cannot make up for them if the
+ * Repeats, in a warm-up, the writes that a cluster had taken before its episode. Rounds cannot make up for them if the
  * clients are slow or the faults leave little time for writes.
  */
 final class EarlierWrites {
+    /** Only acknowledged writes are counted, but rejected ones may fill a store's log too. */
+    private static final int MARGIN = 3;
+
     private static final double USUAL_SECONDS = 5;
     /** An older cluster is not matched, or a few replays would use up any budget. */
     private static final double MOST_SECONDS = 20;
@@ -22,7 +25,8 @@ final class EarlierWrites {
     private EarlierWrites() {}
 
     /** The writers keep their higher rate for the whole run. */
-    static void restore(ScenarioBuilder draft, long writes) {
+    static void restore(ScenarioBuilder draft, long acknowledged) {
+        long writes = MARGIN * acknowledged;
         Workload old = draft.workload;
         double rate = old.groups().stream()
                 .mapToDouble(group -> writeRate(old, group))

@@ -110,7 +110,7 @@ final class OnsetTest {
 
     /** The clients write 1.5 times a second. */
     @ParameterizedTest
-    @CsvSource({"6, 1, 4000", "300, 40, 5000", "1990, 133, 10000", "900000, 133, 20000"})
+    @CsvSource({"2, 1, 4000", "100, 40, 5000", "665, 133, 10000", "900000, 133, 20000"})
     void oneFormRepeatsTheWritesOfEarlierEpisodesBeforeItsFaults(int writes, int rate, int warmUpMillis)
             throws IOException {
         fault("pause n1", 1);
