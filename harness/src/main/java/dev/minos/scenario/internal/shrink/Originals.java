@@ -86,7 +86,9 @@ record Originals(
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                plain.size() == 0 ? List.of(Set.of()) : Widening.sets(canDelay, seeksLoss, earlierWrites > 0),
+                plain.size() > 0
+                        ? Widening.sets(canDelay, seeksLoss, earlierWrites > 0)
+                        : List.of(Set.of(), earlierWrites > 0 ? Set.of(Widening.EARLIER_WRITES) : Set.of()),
                 Stream.of(
                                 alone.readable(),
                                 after(EarlierEpisodes.read(run.path()), alone).readable())
@@ -160,9 +162,9 @@ record Originals(
                     timing.endless(),
                     timing.statesRecovery(),
                     timing.writeback());
-            if (candidate.size() > 0) {
-                candidate.widenings().forEach(change -> change.apply(draft, earlierWrites));
-            }
+            candidate.widenings().stream()
+                    .filter(change -> candidate.size() > 0 || change == Widening.EARLIER_WRITES)
+                    .forEach(change -> change.apply(draft, earlierWrites));
             draft.seed = seed;
             // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
             // for.

@@ -123,6 +123,18 @@ final class OnsetTest {
         assertEquals(aged, ScenarioFile.parse("s.yaml", ScenarioYaml.text(aged)));
     }
 
+    /** Otherwise a failure that needs only the writes would be put down to a fault. */
+    @Test
+    void aRunWithoutFaultsRepeatsTheEarlierWritesToo() throws IOException {
+        fault("pause n1", 5);
+        read(1, 2, 2, "5s +1s pause n1");
+        new ClusterAge(100, List.of()).write(run);
+        assertEquals(List.of(), lines(originals(true)));
+        assertEquals(
+                Set.of(Duration.ZERO, Duration.ofSeconds(5)),
+                warmUps(originals(true)).keySet());
+    }
+
     private static Map<Duration, Scenario> warmUps(Originals originals) {
         return originals.forms().widenings().stream()
                 .map(set -> originals.with("wide", originals.forms().whole().widened(set)))
