@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -90,24 +91,26 @@ class CheckJoinProperties {
         }
     }
 
-    @Property(tries = 60, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 60, shrinking = ShrinkingMode.OFF)
     void filesAboutOtherKeysChangeNoVerdict(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         int tick = 1 + random.nextInt(12);
         String own = text(run(random, 1 + random.nextInt(3), "x", tick, 4));
+        // A history without a read is unknown, and the other files have reads.
+        Assume.that(own.contains("read"));
         String others = text(run(random, 2, "y", tick, 0)) + " & " + text(run(random, 1, "z", tick, 0));
         String joined = check(random.nextBoolean() ? own + " & " + others : others + " & " + own, "--join");
         assertEquals(check(own).charAt(0), joined.charAt(0), own + " & " + others + "\n" + joined);
     }
 
-    @Property(tries = 60, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 60, shrinking = ShrinkingMode.OFF)
     void splittingByClientKeepsTheVerdictOfExactTimes(@ForAll long seed) throws IOException {
         List<Event> events = run(new Random(seed), 3, "xy", 1, 4);
         String joined = check(byClient(events), "--join");
         assertEquals(check(text(events)).charAt(0), joined.charAt(0), events + "\n" + joined);
     }
 
-    @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 40, shrinking = ShrinkingMode.OFF)
     void splittingRowsByClientKeepsTheVerdictOfAnyTimes(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         String header = "process,f,key,value,start,end;";
@@ -131,7 +134,7 @@ class CheckJoinProperties {
     }
 
     /** The clock cannot show what the order between clients proved, but all else stays. */
-    @Property(tries = 150, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 150, shrinking = ShrinkingMode.OFF)
     void aCoarseClockNeitherInventsAViolationNorHidesOneInSilence(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         List<Event> events = run(random, 3, random.nextBoolean() ? "x" : "xy", 2 + random.nextInt(30), 5);
