@@ -1,5 +1,6 @@
 """Runs the tests of Jepsen's nemesis on a store, as the baseline of a search. The module planted-bugs draws them."""
 
+import functools
 import json
 import math
 import os
@@ -19,6 +20,7 @@ def seconds(time: str) -> int:
     return int(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
 
 
+@functools.cache
 def queries(checkout: Path) -> Query:
     if not (checkout / "planted-bugs/target/classes/dev/minos/bugs/search/TrialQueries.class").exists():
         raise Problem(f"The nemesis is not built. In {checkout}, run: mvn -DskipTests -pl planted-bugs -am package")

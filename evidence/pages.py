@@ -111,7 +111,9 @@ def by_subject(steps: list[Trial]) -> dict[str, Trial]:
 
 
 def recurs(key: str, run: Trial) -> bool:
-    """The violations of linearizability in one read mode are one symptom."""
+    """The violations of linearizability in one read mode are one symptom, but a lost write is no stale read."""
+    if key.endswith("/order/stale-read") and "lost-writes" in run["symptoms"]:
+        return key in run["symptoms"]
     family = "".join(key.partition("/order/")[:2])
     return any("".join(shown.partition("/order/")[:2]) == family for shown in run["symptoms"])
 

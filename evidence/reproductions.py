@@ -127,7 +127,7 @@ def main() -> None:
                         help="file to which each step adds a line; default: evidence/data/reproductions.jsonl")
     options = parser.parse_args()
     options.work.mkdir(parents=True, exist_ok=True)
-    commit = subprocess.check_output(["git", "describe", "--always", "--dirty"], cwd=ROOT, text=True).strip()
+    commit = trials.commit()
     for step in STEPS[:STEPS.index(options.until) + 1]:
         for name in options.names:
             bug, out = Bug(name, options.work), options.work / time.strftime(f"{name}-%Y%m%d-%H%M%S")

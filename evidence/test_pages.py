@@ -69,6 +69,12 @@ class PagesTest(unittest.TestCase):
         self.assertIn("| `b` | `get/order/other` | 90 s | 1 of 2 | 1 | 15 s | **no verdict** |", page)
         self.assertIn("| all |  | 90 s | 2 of 5 (40 %) | 2 | 20 s | 1 of 2 passed |", page)
 
+    def test_a_loss_contradicts_a_stale_read(self) -> None:
+        stale = "get/order/stale-read"
+        self.assertTrue(pages.recurs(stale, {"symptoms": ["get/order/other"]}))
+        self.assertTrue(pages.recurs(stale, {"symptoms": ["lost-writes", stale]}))
+        self.assertFalse(pages.recurs(stale, {"symptoms": ["lost-writes", "get/order/other"]}))
+
     def test_the_pages_show_the_data(self) -> None:
         for name, text in pages.texts(HERE / "data").items():
             self.assertIn(pages.BEGIN + text + pages.END, (HERE.parent / "docs" / "evidence" / name).read_text())

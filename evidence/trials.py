@@ -44,6 +44,12 @@ def append(file: Path, record: Record) -> None:
         print(json.dumps(record), file=lines)
 
 
+def commit(checkout: Path = ROOT) -> str:
+    # With a shell, a machine without git records no commit instead of losing the trial.
+    git = subprocess.run("git describe --always --dirty", shell=True, cwd=checkout, capture_output=True, text=True)
+    return git.stdout.strip()
+
+
 def queries(java: list[str]) -> Query:
     """Takes the command that starts a JVM with the classes of planted-bugs."""
     @functools.cache  # Each query starts a JVM, and its answer never changes.
@@ -176,11 +182,9 @@ class Trial:
 
     def record(self, checkout: Path = ROOT, **identity: object) -> Record:
         episodes, passed = self.outcomes.total(), self.outcomes["expected"]
-        # With a shell, a machine without git records no commit instead of losing the trial.
-        git = subprocess.run("git describe --always --dirty", shell=True, cwd=checkout, capture_output=True, text=True)
         return identity | {
             "seconds": round(self.seconds(), 3), "found": self.found, "unrelated": self.unrelated,
             "episodes": {"all": episodes, "passed": passed, "undecided": episodes - passed - self.outcomes["violated"]},
             "strategies": {name: millis / 1000 for name, millis in self.strategy_millis.most_common()},
             "steps": len(self.steps | self.struck), "struck": len(self.struck), "load": round(os.getloadavg()[0], 1),
-            "minos": git.stdout.strip(), "exit": self.exit, "directory": str(self.home.relative_to(self.work))}
+            "minos": commit(checkout), "exit": self.exit, "directory": str(self.home.relative_to(self.work))}
