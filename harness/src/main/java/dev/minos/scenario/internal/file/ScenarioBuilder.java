@@ -64,6 +64,18 @@ public final class ScenarioBuilder {
         symptom = scenario.symptom();
     }
 
+    /** Changes the lengths of the first two phases, and keeps the rest of the timing. */
+    public void setPhases(Duration warmUp, Duration time) {
+        timing = new Timing(
+                warmUp,
+                time,
+                timing.quiet(),
+                timing.recoverWithin(),
+                timing.endless(),
+                timing.statesRecovery(),
+                timing.writeback());
+    }
+
     /** The same scenario but for what is changed. */
     public static Scenario of(Scenario scenario, Consumer<ScenarioBuilder> change) {
         ScenarioBuilder draft = new ScenarioBuilder(scenario);

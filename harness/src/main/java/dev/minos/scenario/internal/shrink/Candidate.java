@@ -9,6 +9,7 @@ import dev.minos.fault.internal.kind.Remains;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
  *
  * @param tail how long the clients go on after the last fault, since some failures show late. In an adaptive plan
  *     the triggers use it up, and zero means that the run ends with the last step
+ * @param widenings those that need a fault are dropped if the plan has none
  * @param rounds how often the plan runs at most
  */
 record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) {
@@ -33,6 +35,14 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
     private static final Set<Remains> DAMAGE = Set.of(Remains.DAMAGED_FILES, Remains.OLD_FILES, Remains.NO_FILES);
     private static final Set<Trigger.Event> AFTER_A_FAULT =
             Set.of(Trigger.Event.ELECTION, Trigger.Event.NEW_LEADER, Trigger.Event.RESTART, Trigger.Event.CATCH_UP);
+
+    Candidate {
+        Set<Widening> applicable = EnumSet.noneOf(Widening.class);
+        widenings.stream()
+                .filter(change -> !plan.steps().isEmpty() || !change.needsFault())
+                .forEach(applicable::add);
+        widenings = applicable;
+    }
 
     Candidate(Plan plan, Duration tail) {
         this(plan, tail, Set.of(), 1);

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.ClientGroup;
-import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.time.Duration;
@@ -41,15 +40,8 @@ final class EarlierWrites {
                         : new ClientGroup(group.clients(), factor * group.rate(), group.mix()))
                 .toList());
         double seconds = Math.min(MOST_SECONDS, writes / (factor * rate));
-        Timing timing = draft.timing;
-        draft.timing = new Timing(
-                timing.warmUp().plus(Candidate.rounded(Duration.ofMillis(Math.round(1000 * seconds)))),
-                timing.time(),
-                timing.quiet(),
-                timing.recoverWithin(),
-                timing.endless(),
-                timing.statesRecovery(),
-                timing.writeback());
+        Duration longer = Candidate.rounded(Duration.ofMillis(Math.round(1000 * seconds)));
+        draft.setPhases(draft.timing.warmUp().plus(longer), draft.timing.time());
     }
 
     private static double writeRate(Workload workload, ClientGroup group) {

@@ -86,9 +86,7 @@ record Originals(
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                plain.size() > 0
-                        ? Widening.sets(canDelay, seeksLoss, earlierWrites > 0)
-                        : List.of(Set.of(), earlierWrites > 0 ? Set.of(Widening.EARLIER_WRITES) : Set.of()),
+                Widening.sets(canDelay, seeksLoss, earlierWrites > 0),
                 Stream.of(
                                 alone.readable(),
                                 after(EarlierEpisodes.read(run.path()), alone).readable())
@@ -108,7 +106,7 @@ record Originals(
                 scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE), earlierWrites);
     }
 
-    /** Rounds make up for the work that earlier episodes had done on the cluster. */
+    /** Rounds age a fresh cluster too, although more slowly than {@link Widening#EARLIER_WRITES}, which needs a replay. */
     private static Candidate inUntriedRounds(Candidate faults, Duration took) {
         return faults.inRounds(Repeating.untriedRounds(faults, Collections.max(List.of(took, faults.time()))));
     }
@@ -154,17 +152,8 @@ record Originals(
             draft.name = name;
             draft.plan = candidate.plan();
             draft.rounds = candidate.rounds();
-            draft.timing = new Timing(
-                    timing.warmUp(),
-                    time,
-                    timing.quiet(),
-                    timing.recoverWithin(),
-                    timing.endless(),
-                    timing.statesRecovery(),
-                    timing.writeback());
-            candidate.widenings().stream()
-                    .filter(change -> candidate.size() > 0 || change == Widening.EARLIER_WRITES)
-                    .forEach(change -> change.apply(draft, earlierWrites));
+            draft.setPhases(timing.warmUp(), time);
+            candidate.widenings().forEach(change -> change.apply(draft, earlierWrites));
             draft.seed = seed;
             // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
             // for.

@@ -45,6 +45,11 @@ enum Widening {
         void apply(ScenarioBuilder draft, long earlierWrites) {
             EarlierWrites.restore(draft, earlierWrites);
         }
+
+        @Override
+        boolean needsFault() {
+            return false;
+        }
     };
 
     private static final int KEYS = 500;
@@ -53,6 +58,10 @@ enum Widening {
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
 
     abstract void apply(ScenarioBuilder draft, long earlierWrites);
+
+    boolean needsFault() {
+        return true;
+    }
 
     private static void raise(ScenarioBuilder draft, int keys, Duration timeout) {
         Workload old = draft.workload;

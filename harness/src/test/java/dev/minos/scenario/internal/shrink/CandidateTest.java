@@ -85,6 +85,15 @@ final class CandidateTest {
     }
 
     @Test
+    void aCandidateWithoutFaultsHasNoWideningThatNeedsOne() {
+        Candidate widened = Originals.of(episode("1s " + KILL), 1).untried().widened(EnumSet.allOf(Widening.class));
+        assertEquals(EnumSet.allOf(Widening.class), widened.widenings());
+        assertEquals(
+                EnumSet.of(Widening.EARLIER_WRITES),
+                widened.keeping(position -> false).widenings());
+    }
+
+    @Test
     void aWidenedScenarioSurvivesItsFile() {
         Originals originals = Originals.of(episode("1s " + KILL, AGAIN), 1);
         Scenario widened = originals.with(

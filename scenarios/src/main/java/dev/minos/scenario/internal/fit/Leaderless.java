@@ -4,7 +4,6 @@ import dev.minos.fault.Alias;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
-import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,15 +41,7 @@ public final class Leaderless {
                 draft.schedule =
                         draft.schedule.stream().map(Leaderless::shortened).toList();
                 Duration once = draft.schedule.stream().map(Step::length).reduce(Duration.ZERO, Duration::plus);
-                Timing old = aimed.timing();
-                draft.timing = new Timing(
-                        old.warmUp(),
-                        once,
-                        old.quiet(),
-                        old.recoverWithin(),
-                        old.endless(),
-                        old.statesRecovery(),
-                        old.writeback());
+                draft.setPhases(aimed.timing().warmUp(), once);
             }
         });
     }
