@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -66,6 +67,29 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
 
     Duration time() {
         return plan.length().plus(tail);
+    }
+
+    /** The time of a round in which no step waits. Unlike {@link #time}, it lets a step end when another replaces it. */
+    Duration leastTime() {
+        if (!endsWithPlan()) {
+            return time();
+        }
+        return new Plan(IntStream.range(0, size())
+                        .mapToObj(position -> {
+                            Plan.Step step = plan.steps().get(position);
+                            return replacement(position).isPresent() ? step.withTimes(step.at(), Duration.ZERO) : step;
+                        })
+                        .toList())
+                .length();
+    }
+
+    /** The position of the step that comes instead of this one, if any does. */
+    OptionalInt replacement(int position) {
+        return IntStream.range(position + 1, size())
+                .filter(later -> plan.steps().get(later).start() != Plan.Start.WITH)
+                .limit(1)
+                .filter(later -> plan.steps().get(later).start() == Plan.Start.INSTEAD)
+                .findFirst();
     }
 
     /** Whether the run ends with the last step, however long its triggers wait. */

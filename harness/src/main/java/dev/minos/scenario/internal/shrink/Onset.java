@@ -14,7 +14,9 @@ import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +30,9 @@ import java.util.Locale;
  */
 record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
     static final long NEVER = Long.MAX_VALUE;
+
+    /** The violation may come later the next time. */
+    static final Duration MARGIN = Duration.ofSeconds(2);
 
     private static final long NEAR_NANOS = 1_000_000_000;
     private static final int MOST_SHOWN = 10;
@@ -111,6 +116,28 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
 
     boolean follows(long startNanos) {
         return startNanos != NEVER && startNanos <= nanos;
+    }
+
+    /**
+     * Ends each fault soon after the violation, since a round that does not fail would otherwise wait for it in vain.
+     * One that a step before the violation replaces ends by itself.
+     */
+    Candidate trimmed(Candidate faults, List<Long> starts) {
+        Candidate result = faults;
+        for (int i = 0; nanos != NEVER && faults.endsWithPlan() && i < faults.size(); i++) {
+            if (follows(starts.get(i)) && faults.replacement(i).stream().noneMatch(next -> follows(starts.get(next)))) {
+                Plan.Step step = faults.plan().steps().get(i);
+                Duration enough = Candidate.rounded(
+                        withSlack(Duration.ofNanos(nanos - starts.get(i))).plus(MARGIN));
+                result = result.with(i, step.withTimes(step.at(), Collections.min(List.of(step.hold(), enough))));
+            }
+        }
+        return result;
+    }
+
+    /** A replay may be a quarter slower than the recorded run. */
+    static Duration withSlack(Duration recorded) {
+        return recorded.plus(recorded.dividedBy(4));
     }
 
     boolean isUpToWrite(long startNanos) {

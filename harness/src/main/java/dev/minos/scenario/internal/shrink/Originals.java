@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * @param untried what is offered while no replay has been made
  * @param nearest see {@link Onset#nearest}
  * @param patience how long final checks may take to show the failure again
- * @param earlierWrites how many the cluster had acknowledged before the run
  */
 record Originals(
         Scenario scenario,
@@ -35,15 +34,12 @@ record Originals(
         Candidate untried,
         List<String> nearest,
         Duration patience,
-        long earlierWrites) {
+        Widening.Recorded recorded) {
     /** The networks of which any link can be delayed. */
     private static final Set<String> DELAYABLE = Set.of("proxy", "namespace", "messages");
 
     /** Older episodes are left out, or one replay would use up any budget. */
     private static final Duration LONGEST_PRELUDE = Duration.ofSeconds(40);
-
-    /** The violation may come later the next time. */
-    private static final Duration MARGIN = Duration.ofSeconds(2);
 
     /** Final checks may take so much longer than those of the failed run. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
@@ -55,7 +51,7 @@ record Originals(
     static Originals of(Scenario replay, long seed) {
         Candidate all = faults(replay).readable();
         return new Originals(
-                replay, seed, Forms.of(all), all, List.of(), replay.timing().settleWithin(), 0);
+                replay, seed, Forms.of(all), all, List.of(), replay.timing().settleWithin(), Widening.Recorded.NOTHING);
     }
 
     /** @param mayDelay whether the user has allowed delays as faults */
@@ -69,9 +65,10 @@ record Originals(
         if (alone.size() < all.size() && !alone.endsWithPlan() && onset.nanos() != Onset.NEVER) {
             long idleNanos =
                     onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
-            alone = alone.with(alone.plan(), MARGIN.plusNanos(Math.max(0, idleNanos)));
+            alone = alone.with(alone.plan(), Onset.MARGIN.plusNanos(Math.max(0, idleNanos)));
         }
-        Candidate byRole = new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail())
+        Candidate byRole = onset.trimmed(
+                        new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail()), starts)
                 .keeping(position -> onset.follows(starts.get(position)));
         RunInfo info = RunInfo.read(run.path());
         Candidate aimed = alone.with(byRole.plan(), alone.tail()).readable();
@@ -102,13 +99,21 @@ record Originals(
         Duration took = Duration.ofNanos(info.endedNanos() - roles.phaseNanos());
         Candidate untried = earlierWrites > 0 && plain.rounds() == 1 ? inUntriedRounds(plain, took) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
+        Duration stepTime = Duration.ofNanos(Math.min(onset.nanos(), info.endedNanos()) - roles.phaseNanos())
+                .dividedBy(Math.max(1, plain.size()));
         return new Originals(
-                scenario, recorded.seed(), forms, untried, onset.nearest(), checks.plus(PATIENCE), earlierWrites);
+                scenario,
+                recorded.seed(),
+                forms,
+                untried,
+                onset.nearest(),
+                checks.plus(PATIENCE),
+                new Widening.Recorded(earlierWrites, stepTime));
     }
 
     /** Rounds age a fresh cluster too, although more slowly than {@link Widening#EARLIER_WRITES}, which needs a replay. */
     private static Candidate inUntriedRounds(Candidate faults, Duration took) {
-        return faults.inRounds(Repeating.untriedRounds(faults, Collections.max(List.of(took, faults.time()))));
+        return faults.inRounds(Repeating.untriedRounds(faults, Collections.max(List.of(took, faults.leastTime()))));
     }
 
     static Candidate faults(Scenario scenario) {
@@ -153,7 +158,7 @@ record Originals(
             draft.plan = candidate.plan();
             draft.rounds = candidate.rounds();
             draft.setPhases(timing.warmUp(), time);
-            candidate.widenings().forEach(change -> change.apply(draft, earlierWrites));
+            candidate.widenings().forEach(change -> change.apply(draft, candidate, recorded));
             draft.seed = seed;
             // Fewer faults need not reach what all of them did. A slow failover stays excused only while it is asked
             // for.

@@ -42,7 +42,7 @@ final class Repeating {
     private final int replays;
     /** By the form with one round. */
     private final Map<Candidate, Score> scores = new LinkedHashMap<>();
-    /** How much longer than its plan a round has taken at least, because steps wait for events, writes and restarts. */
+    /** How much time each step has added to a round at least, because steps wait for events, writes and restarts. */
     private @Nullable Duration waiting;
 
     /** @param endsEarly whether a run has failed before its last round */
@@ -134,7 +134,7 @@ final class Repeating {
     }
 
     private Duration round(Candidate form) {
-        return waiting == null ? form.time() : form.time().plus(waiting);
+        return waiting == null ? form.time() : form.leastTime().plus(waiting.multipliedBy(form.size()));
     }
 
     /** The rounds of a file that is not replayed, given the time of one. */
@@ -156,7 +156,11 @@ final class Repeating {
         if (form.size() > 0) {
             // A stall prolongs a round, so the shortest one counts.
             Duration excess = Collections.max(List.of(
-                    Duration.ZERO, trial.time().dividedBy(trial.rounds()).minus(form.time())));
+                    Duration.ZERO,
+                    trial.time()
+                            .dividedBy(trial.rounds())
+                            .minus(form.leastTime())
+                            .dividedBy(form.size())));
             waiting = waiting == null ? excess : Collections.min(List.of(waiting, excess));
         }
         return trial.fails();

@@ -18,15 +18,18 @@ enum Widening {
     /** Elections, repairs of logs and commits all take longer, on any machine. */
     DELAYED_LINKS {
         @Override
-        void apply(ScenarioBuilder draft, long earlierWrites) {
-            draft.plan = Plan.of(new Plan.Step(Duration.ZERO, draft.plan.length(), DELAY))
-                    .and(draft.plan);
+        void apply(ScenarioBuilder draft, Candidate faults, Recorded recorded) {
+            // A delay that outlasted the faults would prolong each round.
+            Duration usual = Collections.max(List.of(
+                    faults.leastTime(), Onset.withSlack(recorded.stepTime().multipliedBy(faults.size()))));
+            Duration hold = Collections.min(List.of(draft.plan.length(), Candidate.rounded(usual)));
+            draft.plan = Plan.of(new Plan.Step(Duration.ZERO, hold, DELAY)).and(draft.plan);
         }
     },
     /** A request that a fault holds up is still waiting when the fault ends. */
     PATIENT_CLIENTS {
         @Override
-        void apply(ScenarioBuilder draft, long earlierWrites) {
+        void apply(ScenarioBuilder draft, Candidate faults, Recorded recorded) {
             Duration outlasting = Collections.min(
                     List.of(Candidate.rounded(draft.plan.length()).plusSeconds(1), LONGEST_TIMEOUT));
             raise(draft, 1, outlasting);
@@ -35,15 +38,15 @@ enum Widening {
     /** A write that is lost is not overwritten before the final reads can prove the loss. */
     MANY_KEYS {
         @Override
-        void apply(ScenarioBuilder draft, long earlierWrites) {
+        void apply(ScenarioBuilder draft, Candidate faults, Recorded recorded) {
             raise(draft, KEYS, Duration.ZERO);
         }
     },
     /** The store has reached the state that earlier episodes had left, such as its first snapshot. */
     EARLIER_WRITES {
         @Override
-        void apply(ScenarioBuilder draft, long earlierWrites) {
-            EarlierWrites.restore(draft, earlierWrites);
+        void apply(ScenarioBuilder draft, Candidate faults, Recorded recorded) {
+            EarlierWrites.restore(draft, recorded.earlierWrites());
         }
 
         @Override
@@ -52,12 +55,22 @@ enum Widening {
         }
     };
 
+    /**
+     * What is known of the failed run.
+     *
+     * @param earlierWrites how many its cluster had acknowledged before it
+     * @param stepTime the mean time of its steps up to the violation
+     */
+    record Recorded(long earlierWrites, Duration stepTime) {
+        static final Recorded NOTHING = new Recorded(0, Duration.ZERO);
+    }
+
     private static final int KEYS = 500;
     private static final LinkFault DELAY = (LinkFault) Fault.parse("slow all>all 20ms");
     /** A run waits only a little longer for its clients to stop. */
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
 
-    abstract void apply(ScenarioBuilder draft, long earlierWrites);
+    abstract void apply(ScenarioBuilder draft, Candidate faults, Recorded recorded);
 
     boolean needsFault() {
         return true;

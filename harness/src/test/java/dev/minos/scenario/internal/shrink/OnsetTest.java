@@ -108,6 +108,36 @@ final class OnsetTest {
         assertEquals(rounds, originals(false).untried().rounds());
     }
 
+    /** The violation is complete after 4 s. A step that another replaces ends by itself. */
+    @Test
+    void noFaultOutlastsTheViolationByMuch() throws IOException {
+        fault("slow all>all 20ms", 0);
+        fault("pause n1", 1);
+        fault("pause n2", 2);
+        fault("pause n3", 9);
+        assertEquals(
+                List.of("0s +7s slow all>all 20ms", "1s +17s pause n1", "instead 1s +4500ms pause n2"),
+                lines(read(
+                        3,
+                        4,
+                        2,
+                        "0s +40s slow all>all 20ms",
+                        "1s +17s pause n1",
+                        "instead 1s +17s pause n2",
+                        "instead 7s +1s pause n3")));
+    }
+
+    @Test
+    void anAddedDelayLastsAboutAsLongAsTheFaultsDid() throws IOException {
+        fault("pause n1", 1);
+        fault("pause n2", 2);
+        read(3, 4, 2, "1s +17s pause n1", "instead 1s +1s pause n2");
+        Files.writeString(run.resolve("run.json"), "{\"seed\":1,\"ended\":9000000000}");
+        Originals originals = originals(true);
+        Scenario delayed = originals.with("wide", originals.forms().whole().widened(Set.of(Widening.DELAYED_LINKS)));
+        assertEquals("0s +5s slow all>all 20ms", delayed.plan().lines().get(0));
+    }
+
     /** The clients write 1.5 times a second. */
     @ParameterizedTest
     @CsvSource({"2, 1, 4000", "100, 40, 5000", "665, 133, 10000", "900000, 133, 20000"})

@@ -209,6 +209,32 @@ final class ShrinkingTest {
         assertEquals(new Rate(4, 0, 4), result.rate());
     }
 
+    /** A round takes 2 s, because the second step replaces the first. */
+    @Test
+    void theRoundsFollowFromTheirRealLength() throws Exception {
+        List<Integer> rounds = new ArrayList<>();
+        Trials trials = new Trials() {
+            @Override
+            public Trial fresh(Candidate candidate) {
+                rounds.add(candidate.rounds());
+                return new Trial(Outcome.NO_FAILURE, candidate.rounds(), Duration.ofSeconds(2L * candidate.rounds()));
+            }
+
+            @Override
+            public Trial warm(Candidate candidate) {
+                return fresh(candidate);
+            }
+
+            @Override
+            public boolean isLate() {
+                return false;
+            }
+        };
+        Plan plan = Plan.parse(List.of("0s +17s on write: isolate it", "instead 0s +1s on new-leader: isolate it"));
+        new Shrinking(trials, 3, 0).reproduce(Forms.of(new Candidate(plan, Duration.ZERO)));
+        assertEquals(List.of(1, 8), rounds.stream().distinct().toList());
+    }
+
     @Test
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
