@@ -32,6 +32,10 @@ class Bug:
     name: str
     work: Path
 
+    @property
+    def scenario(self) -> Path:
+        return ROOT / "evidence" / "scenarios" / f"{self.name}.yaml"
+
     def search(self, seed: int, results: Path) -> None:
         command: list[object]
         if self.name in read_rows():
@@ -59,7 +63,7 @@ class Bug:
 def find(bug: Bug) -> Record:
     """Returns the first finding of the bug. It is the input of the measurement, and is kept with the runs."""
     results = bug.work / "searches.jsonl"
-    for seed in *SEEDS, None:
+    for seed in *SEEDS[:1 if bug.scenario.exists() else None], None:
         searches = [search for search in trials.read(results) if search["subject"] == bug.name]
         if found := [finding for search in searches for finding in search["found"]]:
             return dict(found[0])
@@ -70,10 +74,10 @@ def find(bug: Bug) -> Record:
 
 def written(bug: Bug) -> Record:
     """Stands in for a finding of a bug that no search has found: a failed run of the bug's own scenario."""
-    scenario, out = ROOT / "evidence" / "scenarios" / f"{bug.name}.yaml", bug.work / f"{bug.name}-written"
-    for _ in SEEDS if scenario.exists() else []:
+    out = bug.work / f"{bug.name}-written"
+    for _ in SEEDS if bug.scenario.exists() else []:
         if not failures(out):
-            bug.minos(False, out, "run", scenario)
+            bug.minos(False, out, "run", bug.scenario)
     if found := failures(out):
         return found[0]
     raise Problem(f"No search has found {bug.name}.")
