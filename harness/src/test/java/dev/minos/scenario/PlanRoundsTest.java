@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.NodeProcess;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -47,12 +48,14 @@ final class PlanRoundsTest {
     private enum Flaw {
         NONE,
         WRONG_READS,
-        NO_WRITES
+        NO_WRITES,
+        CRASH
     }
 
     private static final class Store extends InProcessSystem {
         private final Map<String, String> data = new HashMap<>();
         private Flaw flaw;
+        private volatile boolean hasCrashed;
 
         Store(Flaw flaw) {
             super("map", 1);
@@ -62,6 +65,11 @@ final class PlanRoundsTest {
         @Override
         public Set<Capability> capabilities() {
             return Set.of();
+        }
+
+        @Override
+        public List<NodeProcess.Exit> crashes() {
+            return hasCrashed ? List.of(new NodeProcess.Exit("n1", 1, 70, false)) : List.of();
         }
 
         @Override
@@ -83,6 +91,7 @@ final class PlanRoundsTest {
         }
 
         private synchronized Reply serve(Request request) {
+            hasCrashed |= flaw == Flaw.CRASH;
             // The final checks begin with writes of these keys.
             flaw = request.key().contains("final-") ? Flaw.NONE : flaw;
             if (request instanceof Request.Write write) {
@@ -108,6 +117,13 @@ final class PlanRoundsTest {
         RunResult result = run(Flaw.WRONG_READS, "rounds: 1000");
         assertEquals(Conclusion.VIOLATED, result.conclusion(), result.sentence());
         assertTrue(rounds(result) < 1000);
+    }
+
+    @Test
+    void aCrashEndsTheRounds() throws Exception {
+        RunResult result = run(Flaw.CRASH, "rounds: 50");
+        assertEquals(Conclusion.VIOLATED, result.conclusion(), result.sentence());
+        assertTrue(rounds(result) < 50);
     }
 
     @Test
