@@ -65,7 +65,7 @@ public enum TraceFormat {
     NATIVE(
             List.of(
                     Signal.REPORT,
-                    Lines.NO_MEMORY,
+                    "out of memory(?<=\\bout of memory)\\b",
                     ": Assertion `.*' failed\\.",
                     "^terminate called ",
                     " crashed by signal: \\d",
@@ -74,13 +74,8 @@ public enum TraceFormat {
             "[^(\\n]*\\((?<function>.+?)(?:\\+0x\\w+)?\\) ?\\[0x\\w+](?<file>)(?<line>)",
             "libc[._-]|libpthread|linux-vdso|\\((__|_start|abort|raise|gsignal)|(?i:stack_?trace|fatal_signal|sigsegv)");
 
-    /** A constant of the enum cannot use its static fields. */
+    /** Reports after which a process goes on. A constant of the enum cannot use its static fields. */
     private static final class Lines {
-        /** Any use of the phrase is a report, unless its own clause makes it a condition or a possibility. */
-        static final String NO_MEMORY = "out of memory(?<=\\bout of memory)\\b"
-                + "(?<!\\b(?i:if|when|unless|before|avoid|prevent|may|might) [a-z ]{0,30}out of memory)";
-
-        // A process goes on after these reports.
         static final String RACE = "WARNING: ThreadSanitizer: .*\\(pid=\\d+\\)";
         static final String GO_RACE = "WARNING: DATA RACE$";
         static final String UNDEFINED_BEHAVIOR = "(^[^\\s:]++|\\.(c|cc|cpp|cxx|h|hh|hpp)):\\d+:\\d+: runtime error: ";

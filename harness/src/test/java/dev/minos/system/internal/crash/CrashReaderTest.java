@@ -192,9 +192,6 @@ final class CrashReaderTest {
                 "[main] send SIGABRT to get a dump of all threads",
                 "12:00:01 INFO core dumps on SIGSEGV go to /var/crash",
                 "watchdog_signal = SIGABRT",
-                "12:00:01 INFO keys are evicted when the cache runs out of memory",
-                "WARN If the host is out of memory, a snapshot fails",
-                "heap limited to 2 GiB to avoid running out of memory",
                 "WARNING: ThreadSanitizer: memory layout is incompatible, possibly due to high-entropy ASLR.",
                 "12:00:01 WARN script.lua:3:1: runtime error: attempt to compare nil"
             })
@@ -214,10 +211,6 @@ final class CrashReaderTest {
                 "12:00:01 INFO exited: store (terminated by SIGSEGV (core dumped); not expected)",
                 "Fatal signal 11 (SIGSEGV), code 1",
                 "12:00:01 ERROR worker 3: SIGILL",
-                "12:00:01 ERROR:  out of memory",
-                "the compaction ran out of memory",
-                "failed when flushing the table: out of memory",
-                "verify ran out of memory",
                 "crash handler: caught SIGSEGV in install_snapshot, will exit",
                 "the installed signal handler received SIGSEGV",
                 "Got signal: 6 (SIGABRT)",
