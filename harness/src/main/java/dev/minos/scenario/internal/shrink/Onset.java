@@ -46,10 +46,11 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
         List<Integer> lost = verdict.recorded().lostWrites().keys().stream()
                 .flatMap(key -> key.operations().stream())
                 .toList();
-        Onset first = new Onset(
-                NEVER,
-                inOrder(history, lost).stream().mapToLong(Onset::end).min().orElse(NEVER),
-                faults);
+        long lostNanos =
+                inOrder(history, lost).stream().mapToLong(Onset::end).min().orElse(NEVER);
+        // An anomaly before the first lost write has another cause.
+        long earliest = kind.equals(FailureKind.LOST_WRITES) && lostNanos != NEVER ? lostNanos : 0;
+        Onset first = new Onset(NEVER, lostNanos, faults);
         for (ModeResult mode : verdict.modes()) {
             for (Anomaly anomaly : mode.anomalies()) {
                 List<Operation> cited = kind.covers(mode, anomaly) ? inOrder(history, anomaly.operations()) : List.of();
@@ -57,6 +58,7 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
                 // Other evidence than a counterexample may cite a lost write without the read that missed it.
                 if (last != null
                         && (last.result() != null || !mode.violations().isEmpty())
+                        && end(last) >= earliest
                         && end(last) < first.nanos) {
                     first = new Onset(end(last), end(cited.get(Math.max(0, cited.size() - 2))), faults);
                 }
@@ -121,14 +123,17 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
     /**
      * Ends each fault soon after the violation, since a round that does not fail would otherwise wait for it in vain.
      * One that a step before the violation replaces ends by itself.
+     *
+     * @param harmNanos until when the faults may have caused the failure. A delay of all links does no harm by itself
      */
-    Candidate trimmed(Candidate faults, List<Long> starts) {
+    Candidate trimmed(Candidate faults, List<Long> starts, long harmNanos) {
         Candidate result = faults;
         for (int i = 0; nanos != NEVER && faults.endsWithPlan() && i < faults.size(); i++) {
             if (follows(starts.get(i)) && faults.replacement(i).stream().noneMatch(next -> follows(starts.get(next)))) {
                 Plan.Step step = faults.plan().steps().get(i);
+                long end = Widening.delaysLinks(step) ? nanos : Math.max(nanos, harmNanos);
                 Duration enough = Candidate.rounded(
-                        withSlack(Duration.ofNanos(nanos - starts.get(i))).plus(MARGIN));
+                        withSlack(Duration.ofNanos(end - starts.get(i))).plus(MARGIN));
                 result = result.with(i, step.withTimes(step.at(), Collections.min(List.of(step.hold(), enough))));
             }
         }

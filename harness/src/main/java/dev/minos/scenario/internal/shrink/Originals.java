@@ -67,10 +67,14 @@ record Originals(
                     onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
             alone = alone.with(alone.plan(), Onset.MARGIN.plusNanos(Math.max(0, idleNanos)));
         }
-        Candidate byRole = onset.trimmed(
-                        new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail()), starts)
-                .keeping(position -> onset.follows(starts.get(position)));
         RunInfo info = RunInfo.read(run.path());
+        // A read may miss a write long before the store drops it.
+        long harmNanos = kind.equals(FailureKind.LOST_WRITES) ? info.endedNanos() : onset.nanos();
+        Candidate byRole = onset.trimmed(
+                        new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail()),
+                        starts,
+                        harmNanos)
+                .keeping(position -> onset.follows(starts.get(position)));
         Candidate aimed = alone.with(byRole.plan(), alone.tail()).readable();
         Candidate plain = info.clusterSize() == 1 ? aimed.restartingAfterErrors() : aimed;
         boolean canDelay = mayDelay

@@ -127,6 +127,35 @@ final class OnsetTest {
                         "instead 7s +1s pause n3")));
     }
 
+    /** The anomaly after 4 s is a stale read. The write may have been lost at any later time. */
+    @Test
+    void aFaultMayLoseWritesUntilTheRunEnds() throws IOException {
+        fault("slow all>all 20ms", 0);
+        fault("pause n1", 1);
+        read(3, 4, 2, "0s +40s slow all>all 20ms", "1s +8s until 5 writes within 9s: pause n1");
+        Files.writeString(run.resolve("run.json"), "{\"seed\":1,\"ended\":40000000000}");
+        assertEquals(List.of("0s +7s slow all>all 20ms", "1s +8s until 5 writes within 9s: pause n1"), lines(loss()));
+    }
+
+    @Test
+    void anAnomalyBeforeTheLostWriteDoesNotDateTheLoss() throws IOException {
+        fault("pause n1", 1);
+        fault("kill n2", 7);
+        read(3, 4, 2, "1s +1s pause n1", "7s +1s kill n2");
+        Files.writeString(run.resolve("history.jsonl"), """
+                {"index":4,"time":6000000000,"process":0,"type":"invoke","f":"write","key":"b","value":3}
+                {"index":5,"time":6000000000,"process":0,"type":"ok","f":"write","key":"b","value":3}
+                """, StandardOpenOption.APPEND);
+        Path verdict = run.resolve("verdict.json");
+        String lost = "\"lostWrites\":{\"count\":1,\"keys\":[{\"key\":\"b\",\"operations\":[4],\"sentence\":\"\"}]},";
+        Files.writeString(verdict, Files.readString(verdict).replace("\"modes\"", lost + "\"modes\""));
+        assertEquals(List.of("1s +1s pause n1", "7s +1s kill n2"), lines(loss()));
+    }
+
+    private Originals loss() throws IOException {
+        return Originals.of(new RunDirectory(run), FailureKind.LOST_WRITES, false, false);
+    }
+
     @Test
     void anAddedDelayLastsAboutAsLongAsTheFaultsDid() throws IOException {
         fault("pause n1", 1);
