@@ -41,8 +41,11 @@ final class HeaderSearch {
 
     /** Refuses a title that could be a row: a restarted client may write its header late. */
     static void refuseRowsAbove(List<String> lines, CsvTable.Layout layout) {
+        if (layout.titleLines() == 0) {
+            return;
+        }
+        Header header = new Header(cells(lines.get(layout.titleLines()), layout.separator()));
         for (int line = 0; line < layout.titleLines(); line++) {
-            Header header = new Header(cells(lines.get(layout.titleLines()), layout.separator()));
             List<String> cells = cells(lines.get(line), layout.separator());
             if (cells.size() == header.names().size() && !cells.get(0).startsWith("#") && isRow(cells, header)) {
                 throw new BadInput(line + 1, "this seems to be an operation, but it stands above the header");

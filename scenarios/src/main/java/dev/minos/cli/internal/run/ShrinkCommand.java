@@ -65,7 +65,7 @@ public final class ShrinkCommand extends Subcommand {
             names = "--time",
             paramLabel = "5m",
             description =
-                    "Time limit, after which the best result so far is printed. Default: 3m, or until a replay has failed.")
+                    "Time limit, after which the best result so far is printed. Default: 3m, or longer if nothing has failed by then.")
     private @Nullable String time;
 
     @Mixin
