@@ -128,7 +128,7 @@ def reproduced(findings: list[Trial]) -> list[str]:
     return [
         f"{statistics.median(finding['made'] for finding in findings):.0f} s",
         f"{same} of {len(runs)}" if is_one else share(same, len(runs)),
-        str(sum(bool(run["symptoms"]) and not is_same for is_same, run in runs)),
+        str(sum(run["outcome"] == "violated" and not is_same for is_same, run in runs)),
         f"{statistics.median(run['seconds'] for _, run in runs):.0f} s",
         ", ".join(words.get(code, "**no verdict**") for code in codes) if is_one
         else f"{codes.count(0)} of {len(findings)} passed",

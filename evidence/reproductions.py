@@ -111,7 +111,8 @@ def reproduce(bug: Bug, out: Path, times: int) -> Record:
     query = nemesis.queries(ROOT)
     return {"key": finding["key"], "strategy": finding["strategy"], "made": made,
             "scenario": str(scenario.relative_to(bug.work)), "text": scenario.read_text() if scenario.is_file() else "",
-            "runs": [{"seconds": seconds(run), "symptoms": [shown["key"] for shown in query("shown", run)]}
+            "runs": [{"seconds": seconds(run), "symptoms": [shown["key"] for shown in query("shown", run)],
+                      "outcome": json.loads((run / "verdict.json").read_bytes())["outcome"]}
                      for run in runs(out / "before")]}
 
 

@@ -59,7 +59,8 @@ class PagesTest(unittest.TestCase):
     def test_only_a_run_with_the_symptom_reproduces_a_finding(self) -> None:
         def steps(subject: str, key: str, shown: list[list[str]], code: int) -> list[pages.Trial]:
             known = {"subject": subject, "tuned": subject == "a", "minos": "abc"}
-            runs = [{"seconds": 10 * number, "symptoms": keys} for number, keys in enumerate(shown, start=1)]
+            runs = [{"seconds": 10 * number, "symptoms": keys, "outcome": "violated" if keys else "expected"}
+                    for number, keys in enumerate(shown, start=1)]
             return [known | {"key": key, "made": 90, "runs": runs}, known | {"fixed": [{"exit": code}]}]
 
         page = pages.reproductions(
@@ -68,6 +69,10 @@ class PagesTest(unittest.TestCase):
         self.assertIn("| `a` (tuned) | `lost-writes` | 90 s | 1 of 3 | 1 | 20 s | passed |", page)
         self.assertIn("| `b` | `get/order/other` | 90 s | 1 of 2 | 1 | 15 s | **no verdict** |", page)
         self.assertIn("| all |  | 90 s | 2 of 5 (40 %) | 2 | 20 s | 1 of 2 passed |", page)
+
+    def test_an_anomaly_that_is_allowed_is_no_other_failure(self) -> None:
+        run = {"seconds": 9, "symptoms": ["stale/order/stale-read"], "outcome": "expected"}
+        self.assertEqual(["0 of 1", "0"], pages.reproduced([{"key": "lost-writes", "made": 9, "runs": [run]}])[1:3])
 
     def test_a_loss_contradicts_a_stale_read(self) -> None:
         stale = "get/order/stale-read"
