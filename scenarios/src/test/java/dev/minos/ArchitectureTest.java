@@ -285,7 +285,12 @@ final class ArchitectureTest {
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(
                         "tells the kind of run",
-                        call -> Set.of("Scenario.generated", "RunPolicy.generated", "RunPolicy.drawn", "Setup.drawn")
+                        call -> Set.of(
+                                        "Scenario.generated",
+                                        "RunPolicy.generated",
+                                        "RunPolicy.drawn",
+                                        "RunPolicy.repeated",
+                                        "Setup.drawn")
                                 .contains(call.getTargetOwner().getSimpleName() + "." + call.getName())))
                 .check(CLASSES);
     }

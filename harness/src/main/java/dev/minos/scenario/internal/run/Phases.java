@@ -82,7 +82,7 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
     /** Null for a run that nothing but a violation ends early. */
     private @Nullable StopMonitor monitor(SystemUnderTest system, Clients clients) {
         boolean isEndless = run.scenario().timing().endless();
-        boolean endsAtCrash = run.policy().endsAtCrash() || run.scenario().rounds() > 1;
+        boolean endsAtCrash = run.policy().endsAtCrash();
         if (!isEndless
                 && !endsAtCrash
                 && ForwardingSystem.find(system, FailureSource.class).isEmpty()) {

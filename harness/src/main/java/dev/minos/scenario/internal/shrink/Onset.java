@@ -12,6 +12,7 @@ import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,8 +28,9 @@ import java.util.Locale;
  * @param nanos when the first anomaly was complete; {@link #NEVER} if no operation dates the failure
  * @param writeNanos when the operation that it contradicts completed. A final read finds a write missing long after
  *     the faults that lost it
+ * @param harmNanos until when the faults may have caused the failure
  */
-record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
+record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faults) {
     static final long NEVER = Long.MAX_VALUE;
 
     /** The violation may come later the next time. */
@@ -42,15 +44,15 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
         RunVerdict verdict = recorded.verdict();
         History history =
                 kind.isWrongData() ? recorded.history() : History.builder().build();
-        List<FaultWindow> faults = FaultWindow.read(run.faults(), NEVER);
         List<Integer> lost = verdict.recorded().lostWrites().keys().stream()
                 .flatMap(key -> key.operations().stream())
                 .toList();
-        long lostNanos =
+        long writeNanos =
                 inOrder(history, lost).stream().mapToLong(Onset::end).min().orElse(NEVER);
+        boolean isLoss = kind.equals(FailureKind.LOST_WRITES);
         // An anomaly before the first lost write has another cause.
-        long earliest = kind.equals(FailureKind.LOST_WRITES) && lostNanos != NEVER ? lostNanos : 0;
-        Onset first = new Onset(NEVER, lostNanos, faults);
+        long earliest = isLoss && writeNanos != NEVER ? writeNanos : 0;
+        long nanos = NEVER;
         for (ModeResult mode : verdict.modes()) {
             for (Anomaly anomaly : mode.anomalies()) {
                 List<Operation> cited = kind.covers(mode, anomaly) ? inOrder(history, anomaly.operations()) : List.of();
@@ -59,12 +61,15 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
                 if (last != null
                         && (last.result() != null || !mode.violations().isEmpty())
                         && end(last) >= earliest
-                        && end(last) < first.nanos) {
-                    first = new Onset(end(last), end(cited.get(Math.max(0, cited.size() - 2))), faults);
+                        && end(last) < nanos) {
+                    nanos = end(last);
+                    writeNanos = end(cited.get(Math.max(0, cited.size() - 2)));
                 }
             }
         }
-        return first;
+        // A read may miss a write long before the store drops it.
+        long harmNanos = isLoss ? Math.max(nanos, RunInfo.read(run.path()).endedNanos()) : nanos;
+        return new Onset(nanos, writeNanos, harmNanos, FaultWindow.read(run.faults(), NEVER));
     }
 
     private static List<Operation> inOrder(History history, List<Integer> indexes) {
@@ -123,15 +128,14 @@ record Onset(long nanos, long writeNanos, List<FaultWindow> faults) {
     /**
      * Ends each fault soon after the violation, since a round that does not fail would otherwise wait for it in vain.
      * One that a step before the violation replaces ends by itself.
-     *
-     * @param harmNanos until when the faults may have caused the failure. A delay of all links does no harm by itself
      */
-    Candidate trimmed(Candidate faults, List<Long> starts, long harmNanos) {
+    Candidate trimmed(Candidate faults, List<Long> starts) {
         Candidate result = faults;
         for (int i = 0; nanos != NEVER && faults.endsWithPlan() && i < faults.size(); i++) {
             if (follows(starts.get(i)) && faults.replacement(i).stream().noneMatch(next -> follows(starts.get(next)))) {
                 Plan.Step step = faults.plan().steps().get(i);
-                long end = Widening.delaysLinks(step) ? nanos : Math.max(nanos, harmNanos);
+                // A delay of all links does no harm by itself.
+                long end = Widening.delaysLinks(step) ? nanos : harmNanos;
                 Duration enough = Candidate.rounded(
                         withSlack(Duration.ofNanos(end - starts.get(i))).plus(MARGIN));
                 result = result.with(i, step.withTimes(step.at(), Collections.min(List.of(step.hold(), enough))));

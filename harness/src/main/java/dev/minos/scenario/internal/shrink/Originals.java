@@ -61,58 +61,69 @@ record Originals(
         Onset onset = Onset.of(run, kind);
         List<Long> starts = onset.starts(recorded.scenario().plan());
         Candidate all = faults(recorded.scenario());
-        Candidate alone = all.keeping(position -> onset.follows(starts.get(position)));
-        if (alone.size() < all.size() && !alone.endsWithPlan() && onset.nanos() != Onset.NEVER) {
-            long idleNanos =
-                    onset.nanos() - roles.phaseNanos() - alone.plan().length().toNanos();
-            alone = alone.with(alone.plan(), Onset.MARGIN.plusNanos(Math.max(0, idleNanos)));
-        }
-        RunInfo info = RunInfo.read(run.path());
-        // A read may miss a write long before the store drops it.
-        long harmNanos = kind.equals(FailureKind.LOST_WRITES) ? info.endedNanos() : onset.nanos();
+        Candidate alone = upTo(onset, all, starts, roles.phaseNanos());
         Candidate byRole = onset.trimmed(
-                        new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail()),
-                        starts,
-                        harmNanos)
+                        new Candidate(hasLeader ? roles.in(all.plan(), starts) : all.plan(), all.tail()), starts)
                 .keeping(position -> onset.follows(starts.get(position)));
         Candidate aimed = alone.with(byRole.plan(), alone.tail()).readable();
+        RunInfo info = RunInfo.read(run.path());
         Candidate plain = info.clusterSize() == 1 ? aimed.restartingAfterErrors() : aimed;
-        boolean canDelay = mayDelay
-                && info.clusterSize() > 1
-                && DELAYABLE.contains(info.network())
-                && plain.plan().steps().stream().noneMatch(Widening::delaysLinks);
         boolean seeksLoss = kind.equals(FailureKind.LOST_WRITES)
                 && recorded.scenario().workload().kind().isOfRegisters();
         long earlierWrites = ClusterAge.read(run.path()).writes();
         Forms forms = new Forms(
                 plain,
                 (int) starts.stream().filter(onset::isUpToWrite).count(),
-                Widening.sets(canDelay, seeksLoss, earlierWrites > 0),
-                Stream.of(
-                                alone.readable(),
-                                after(EarlierEpisodes.read(run.path()), alone).readable())
-                        .filter(form -> !form.equals(plain))
-                        .distinct()
-                        .toList());
-        // A stop at the first violation would skip the later faults and final reads that a complete run failed in.
-        OnlineResult.Stop stop =
-                new RecordedRun(run.path()).verdict().recorded().online().stop();
-        Scenario scenario = stop != null && stop.nanos() <= info.endedNanos()
-                ? recorded.scenario()
-                : ScenarioBuilder.of(recorded.scenario(), draft -> draft.stopAt = Set.of());
+                Widening.sets(mayDelay && canDelay(info, plain), seeksLoss, earlierWrites > 0),
+                lastResorts(run, alone, plain));
         Duration took = Duration.ofNanos(info.endedNanos() - roles.phaseNanos());
         Candidate untried = earlierWrites > 0 && plain.rounds() == 1 ? inUntriedRounds(plain, took) : plain;
         Duration checks = Duration.ofMillis(info.millis()).minusNanos(info.endedNanos());
         Duration stepTime = Duration.ofNanos(Math.min(onset.nanos(), info.endedNanos()) - roles.phaseNanos())
                 .dividedBy(Math.max(1, plain.size()));
         return new Originals(
-                scenario,
+                stoppingAsRecorded(recorded.scenario(), run, info),
                 recorded.seed(),
                 forms,
                 untried,
                 onset.nearest(),
                 checks.plus(PATIENCE),
                 new Widening.Recorded(earlierWrites, stepTime));
+    }
+
+    /** The faults that began before the violation, in a run that lasts a little beyond it. */
+    private static Candidate upTo(Onset onset, Candidate all, List<Long> starts, long phaseNanos) {
+        Candidate kept = all.keeping(position -> onset.follows(starts.get(position)));
+        if (kept.size() == all.size() || kept.endsWithPlan() || onset.nanos() == Onset.NEVER) {
+            return kept;
+        }
+        long idleNanos = onset.nanos() - phaseNanos - kept.plan().length().toNanos();
+        return kept.with(kept.plan(), Onset.MARGIN.plusNanos(Math.max(0, idleNanos)));
+    }
+
+    private static boolean canDelay(RunInfo info, Candidate faults) {
+        return info.clusterSize() > 1
+                && DELAYABLE.contains(info.network())
+                && faults.plan().steps().stream().noneMatch(Widening::delaysLinks);
+    }
+
+    /** See {@link Forms#lastResorts}. */
+    private static List<Candidate> lastResorts(RunDirectory run, Candidate atRecordedNodes, Candidate tried)
+            throws IOException {
+        return Stream.of(atRecordedNodes, after(EarlierEpisodes.read(run.path()), atRecordedNodes))
+                .map(Candidate::readable)
+                .filter(form -> !form.equals(tried))
+                .distinct()
+                .toList();
+    }
+
+    /** A stop at the first violation would skip the later faults and final reads that a complete run failed in. */
+    private static Scenario stoppingAsRecorded(Scenario replay, RunDirectory run, RunInfo info) throws IOException {
+        OnlineResult.Stop stop =
+                new RecordedRun(run.path()).verdict().recorded().online().stop();
+        return stop != null && stop.nanos() <= info.endedNanos()
+                ? replay
+                : ScenarioBuilder.of(replay, draft -> draft.stopAt = Set.of());
     }
 
     /** Rounds age a fresh cluster too, although more slowly than {@link Widening#EARLIER_WRITES}, which needs a replay. */

@@ -3,17 +3,18 @@ package dev.minos.scenario.internal.verdict;
 import dev.minos.scenario.Scenario;
 
 /**
- * Every way in which an episode of a search, a run with random faults or an endless run is executed and judged differently from
- * a written scenario. Other classes ask for a difference by its name, and never for the kind of run.
+ * Every way in which an episode of a search, a run with random faults, a run in rounds or an endless run is executed and judged
+ * differently from a plain written scenario. Other classes ask for a difference by its name, and never for the kind of run.
  *
  * @param generated whether a search drew the scenario; that holds for its replays too
  * @param drawn whether the faults were drawn for this run, so that no author has checked that they can take effect
+ * @param repeated whether the plan runs in several rounds
  */
-public record RunPolicy(boolean generated, boolean drawn, boolean endless) {
-    public static final RunPolicy WRITTEN = new RunPolicy(false, false, false);
+public record RunPolicy(boolean generated, boolean drawn, boolean endless, boolean repeated) {
+    public static final RunPolicy WRITTEN = new RunPolicy(false, false, false, false);
 
     public static RunPolicy of(Scenario scenario, boolean drawn) {
-        return new RunPolicy(scenario.generated(), drawn, scenario.timing().endless());
+        return new RunPolicy(scenario.generated(), drawn, scenario.timing().endless(), scenario.rounds() > 1);
     }
 
     /** For the differences that follow from the scenario alone. */
@@ -51,9 +52,9 @@ public record RunPolicy(boolean generated, boolean drawn, boolean endless) {
         return endless;
     }
 
-    /** Whether the faults end at a crash. An episode's triggers would otherwise wait in vain, one after the other. */
+    /** Whether the faults end at a crash. The triggers of an episode or of later rounds would otherwise wait in vain. */
     public boolean endsAtCrash() {
-        return generated;
+        return generated || repeated;
     }
 
     /** Whether the final checks stop waiting once the run has failed for certain. */

@@ -67,7 +67,7 @@ final class RateLimiterTest {
             seconds.addAndGet(4);
             assertFalse(context.backsOffFrom("n1"));
 
-            context.follow(new RunPolicy(true, true, false), "n3"::equals);
+            context.follow(new RunPolicy(true, true, false, false), "n3"::equals);
             for (Runnable end : List.<Runnable>of(
                     context::disturb, () -> context.responded("n2", new Request.Write("k0", "v"), ok))) {
                 seconds.addAndGet(4);

@@ -241,7 +241,7 @@ final class FinalChecksTest {
                     Set.of(),
                     isEpisodeWithLoss ? Duration.ofHours(1) : Duration.ofMillis(300));
             if (isEpisodeWithLoss) {
-                shift.follow(new RunPolicy(true, true, false), node -> false);
+                shift.follow(new RunPolicy(true, true, false, false), node -> false);
             }
             try (Clients clients = Clients.start(shift, new SplittableRandom(1))) {
                 assertTrue(clients.stop(Duration.ofSeconds(30)));
