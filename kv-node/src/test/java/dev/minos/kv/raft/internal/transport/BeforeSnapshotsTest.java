@@ -31,6 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BeforeSnapshotsTest {
+    private static final RaftGroupId GROUP = RaftGroupId.randomId();
+
+    @TempDir
+    Path temporary;
+
+    private boolean isLoading;
+    private final BeforeSnapshots guard = new BeforeSnapshots(group -> temporary, group -> isLoading);
+
     @Test
     void aConfigurationIsThenPrintedWithoutLoadingAnything() throws Exception {
         try (FreshClasses classes = FreshClasses.create()) {
@@ -51,36 +59,44 @@ final class BeforeSnapshotsTest {
     }
 
     @Test
-    void whatOthersHadBegunToSendIsDeleted(@TempDir Path temporary) throws IOException {
+    void whatOthersHadBegunToSendIsDeleted() throws IOException {
         Path begun = Files.createDirectories(temporary.resolve("snapshot-old/sm"));
         Files.writeString(begun.resolve("000007.sst"), "half");
         Path now = Files.createDirectories(temporary.resolve("snapshot-new"));
         Path other = Files.writeString(temporary.resolve("other"), "of somebody else");
 
-        receive(temporary, "new", 1);
-        receive(temporary, "refused", 0);
+        receive(GROUP, "new", 1);
+        receive(GROUP, "refused", 0);
         assertTrue(Files.exists(begun));
-        receive(temporary, "new", 0);
+        receive(GROUP, "new", 0);
         assertFalse(Files.exists(temporary.resolve("snapshot-old")));
         assertTrue(Files.exists(now) && Files.exists(other));
     }
 
     @Test
-    void aSnapshotIsRefusedWhileTheOneBeforeIsLoaded(@TempDir Path temporary) {
-        assertEquals(List.of("ABORTED"), receive(temporary, "next", 0, true));
-        assertEquals(List.of("delivered"), receive(temporary, "next", 0, false));
+    void aSnapshotIsRefusedWhileTheOneBeforeIsLoaded() {
+        isLoading = true;
+        assertEquals(List.of("ABORTED"), receive(GROUP, "next", 0));
+        isLoading = false;
+        assertEquals(List.of("delivered"), receive(GROUP, "next", 0));
     }
 
-    private static void receive(Path temporary, String requestId, int piece) {
-        receive(temporary, requestId, piece, false);
+    @Test
+    void aTransferEndsWhenAnotherBeginsInItsGroup() {
+        receive(GROUP, "old", 0);
+        receive(RaftGroupId.randomId(), "elsewhere", 0);
+        assertEquals(List.of("delivered"), receive(GROUP, "old", 1));
+        receive(GROUP, "new", 0);
+        assertEquals(List.of("ABORTED"), receive(GROUP, "old", 2));
+        assertEquals(List.of("delivered"), receive(GROUP, "new", 1));
     }
 
     /** What became of the piece. */
-    private static List<String> receive(Path temporary, String requestId, int piece, boolean isLoading) {
+    private List<String> receive(RaftGroupId group, String requestId, int piece) {
         List<String> events = new ArrayList<>();
         InstallSnapshotRequestProto message = InstallSnapshotRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.randomId())))
+                .setServerRequest(
+                        RaftRpcRequestProto.newBuilder().setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group)))
                 .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
                         .setRequestId(requestId)
                         .setRequestIndex(piece))
@@ -98,8 +114,7 @@ final class BeforeSnapshotsTest {
                         (MethodDescriptor<?, ?>) RaftServerProtocolServiceGrpc.getInstallSnapshotMethod();
             }
         };
-        new BeforeSnapshots(group -> temporary, group -> isLoading)
-                .interceptCall(
+        guard.interceptCall(
                         call,
                         new Metadata(),
                         (ServerCall<Object, Object> same, Metadata headers) -> new ServerCall.Listener<Object>() {
