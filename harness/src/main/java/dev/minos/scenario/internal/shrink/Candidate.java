@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -55,6 +56,10 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
 
     Candidate widened(Set<Widening> changes) {
         return new Candidate(plan, tail, changes, rounds);
+    }
+
+    Candidate without(Widening change) {
+        return widened(widenings.stream().filter(other -> other != change).collect(Collectors.toSet()));
     }
 
     Candidate with(Plan other, Duration otherTail) {
@@ -159,6 +164,18 @@ record Candidate(Plan plan, Duration tail, Set<Widening> widenings, int rounds) 
         List<Plan.Step> steps = new ArrayList<>(plan.steps());
         steps.set(position, step);
         return with(new Plan(steps), tail);
+    }
+
+    /** Shortens the steps that no other step replaces. The hold of the others is only a limit. */
+    Candidate heldAtMost(Duration longest) {
+        Candidate result = this;
+        for (int i = 0; i < size(); i++) {
+            Plan.Step step = plan.steps().get(i);
+            if (replacement(i).isEmpty() && step.hold().compareTo(longest) > 0) {
+                result = result.with(i, step.withTimes(step.at(), longest));
+            }
+        }
+        return result;
     }
 
     /** Without long times in which no fault is active, or only a delay of all links. Faults that overlap still do. */

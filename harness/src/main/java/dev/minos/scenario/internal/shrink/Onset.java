@@ -136,12 +136,16 @@ record Onset(long nanos, long writeNanos, long harmNanos, List<FaultWindow> faul
                 Plan.Step step = faults.plan().steps().get(i);
                 // A delay of all links does no harm by itself.
                 long end = Widening.delaysLinks(step) ? nanos : harmNanos;
-                Duration enough = Candidate.rounded(
-                        withSlack(Duration.ofNanos(end - starts.get(i))).plus(MARGIN));
+                Duration enough = enoughFor(Duration.ofNanos(end - starts.get(i)));
                 result = result.with(i, step.withTimes(step.at(), Collections.min(List.of(step.hold(), enough))));
             }
         }
         return result;
+    }
+
+    /** How long a fault must last in a replay to cover a time that was recorded. */
+    static Duration enoughFor(Duration recorded) {
+        return Candidate.rounded(withSlack(recorded).plus(MARGIN));
     }
 
     /** A replay may be a quarter slower than the recorded run. */

@@ -23,6 +23,7 @@ public final class Reduction {
 
     private static final Duration SHORT = Duration.ofMillis(500);
 
+    private final Duration longestHold;
     private final Oracle oracle;
     private final Set<Candidate> passed = new HashSet<>();
     /** The start, and then each candidate that failed. */
@@ -37,7 +38,9 @@ public final class Reduction {
         boolean fails(Plan plan) throws IOException, InterruptedException;
     }
 
-    Reduction(Candidate start, Oracle oracle) {
+    /** @param round how long the start really takes. A step whose replacement is removed need not last longer */
+    Reduction(Candidate start, Duration round, Oracle oracle) {
+        this.longestHold = Onset.enoughFor(round);
         this.oracle = oracle;
         chain.add(start);
     }
@@ -45,7 +48,7 @@ public final class Reduction {
     /** The smallest failing plan, for a trial that decides by itself how long a run is and how often it is made. */
     public static Plan smallest(Plan failing, PlanTrial trial) throws IOException, InterruptedException {
         Set<Plan> rejected = new HashSet<>();
-        Reduction reduction = new Reduction(new Candidate(failing, Duration.ZERO), candidate -> {
+        Reduction reduction = new Reduction(new Candidate(failing, Duration.ZERO), failing.length(), candidate -> {
             boolean fails = !rejected.contains(candidate.plan()) && trial.fails(candidate.plan());
             if (!fails) {
                 rejected.add(candidate.plan());
@@ -201,7 +204,8 @@ public final class Reduction {
     }
 
     /** Runs the candidate unless its outcome is known, and goes on from it if it fails. */
-    boolean accept(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped {
+    boolean accept(Candidate smaller) throws IOException, InterruptedException, Trials.Stopped {
+        Candidate candidate = smaller.heldAtMost(longestHold);
         if (candidate.equals(current())
                 || passed.contains(candidate)
                 || (candidate.waitsInVain() && !current().waitsInVain())) {

@@ -133,7 +133,8 @@ final class Repeating {
         return form.damagesFiles() ? 1 : (int) Math.max(1, time.dividedBy(round.plus(PAUSE)));
     }
 
-    private Duration round(Candidate form) {
+    /** How long a round takes, going by the runs so far. */
+    Duration round(Candidate form) {
         return waiting == null ? form.time() : form.leastTime().plus(waiting.multipliedBy(form.size()));
     }
 

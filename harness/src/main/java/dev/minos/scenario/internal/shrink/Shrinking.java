@@ -76,7 +76,7 @@ final class Shrinking {
 
     /** A trial that passes runs all its rounds, so it gets only half of them. */
     private void reduce(Candidate start, int suspects) throws IOException, InterruptedException, Trials.Stopped {
-        Reduction reduction = new Reduction(start, candidate -> {
+        Reduction reduction = new Reduction(start, repeating.round(start), candidate -> {
             isCutShort = candidates++ >= mostCandidates || trials.isLate();
             if (isCutShort) {
                 throw new Trials.Stopped();
@@ -84,6 +84,8 @@ final class Shrinking {
             return trials.warm(candidate.inRounds((candidate.rounds() + 1) / 2)).fails();
         });
         try {
+            // The warm-up may have been chosen by luck, and it prolongs every run.
+            boolean ignored = reduction.accept(start.without(Widening.EARLIER_WRITES));
             if (start.size() > 0) {
                 reduction.guess(suspects);
                 reduction.remove();

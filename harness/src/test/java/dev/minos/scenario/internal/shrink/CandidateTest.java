@@ -30,7 +30,8 @@ final class CandidateTest {
     void aChainShrinksToTheStepsThatAreNeeded() throws Exception {
         Originals originals = Originals.of(
                 episode("5s +1s pause follower-2", "then 20ms " + KILL, AGAIN, "then 0s +1s isolate others"), 1);
-        Reduction reduction = new Reduction(originals.forms().whole(), candidate -> {
+        Candidate whole = originals.forms().whole();
+        Reduction reduction = new Reduction(whole, whole.time(), candidate -> {
             assertFalse(candidate.waitsInVain());
             Scenario scenario = originals.with("smaller", candidate);
             assertEquals(scenario, ScenarioFile.parse("s.yaml", ScenarioYaml.text(scenario)));

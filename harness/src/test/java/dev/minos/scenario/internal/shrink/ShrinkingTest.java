@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -27,6 +28,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ShrinkingTest {
     /** Three nodes, of which each new cluster elects one at random. */
@@ -34,6 +37,8 @@ final class ShrinkingTest {
         private final Random random;
         private final BiPredicate<Candidate, Integer> fails;
         private int leader;
+        /** The real time of each round; null if that is the candidate's own. */
+        private Duration round;
 
         Clusters(long seed, BiPredicate<Candidate, Integer> fails) {
             this.random = new Random(seed);
@@ -44,7 +49,10 @@ final class ShrinkingTest {
         public Trial warm(Candidate candidate) {
             boolean hasFailed = fails.test(candidate, leader);
             leader = hasFailed ? random.nextInt(3) : leader;
-            return trial(candidate, hasFailed);
+            Trial trial = trial(candidate, hasFailed);
+            return round == null
+                    ? trial
+                    : new Trial(trial.outcome(), trial.rounds(), round.multipliedBy(trial.rounds()));
         }
 
         @Override
@@ -120,7 +128,8 @@ final class ShrinkingTest {
             lines.add("instead 0s +1s on new-leader within 1s: pause " + node);
         }
         List<List<String>> tried = new ArrayList<>();
-        Reduction reduction = new Reduction(new Candidate(Plan.parse(lines), Duration.ZERO), candidate -> {
+        Candidate start = new Candidate(Plan.parse(lines), Duration.ZERO);
+        Reduction reduction = new Reduction(start, start.time(), candidate -> {
             List<String> faults = candidate.plan().steps().stream()
                     .map(step -> step.fault().line())
                     .toList();
@@ -233,6 +242,48 @@ final class ShrinkingTest {
         Plan plan = Plan.parse(List.of("0s +17s on write: isolate it", "instead 0s +1s on new-leader: isolate it"));
         new Shrinking(trials, 3, 0).reproduce(Forms.of(new Candidate(plan, Duration.ZERO)));
         assertEquals(List.of(1, 8), rounds.stream().distinct().toList());
+    }
+
+    /** A round takes 2 s, and the first step's 17 s are only its limit. */
+    @Test
+    void aStepThatLosesItsReplacementDoesNotOutlastARound() throws Exception {
+        Plan plan = Plan.parse(List.of("0s +17s on write: isolate it", "instead 0s +1s on new-leader: pause it"));
+        List<Duration> alone = new ArrayList<>();
+        Clusters needingBoth = new Clusters(1, (candidate, leader) -> {
+            if (candidate.size() == 1) {
+                alone.add(candidate.plan().length());
+            }
+            return candidate.size() == 2;
+        });
+        needingBoth.round = Duration.ofSeconds(2);
+
+        Candidate result = new Shrinking(needingBoth, 3, 10)
+                .reproduce(Forms.of(new Candidate(plan, Duration.ZERO)))
+                .candidate();
+
+        assertEquals(4, Collections.max(alone).toSeconds());
+        assertEquals(2, result.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWarmUpStaysOnlyIfTheFailureNeedsIt(boolean isNeeded) throws Exception {
+        boolean[] hasFailed = {false};
+        Clusters firstAfterWarmUp = new Clusters(1, (candidate, leader) -> {
+            boolean isAged = candidate.widenings().contains(Widening.EARLIER_WRITES);
+            hasFailed[0] |= isAged;
+            return (subset(candidate) & 2) != 0 && (isAged || (hasFailed[0] && !isNeeded));
+        });
+        firstAfterWarmUp.round = Duration.ofSeconds(4);
+        Set<Widening> keys = Set.of(Widening.MANY_KEYS);
+        Set<Widening> aged = Set.of(Widening.MANY_KEYS, Widening.EARLIER_WRITES);
+
+        Candidate result = new Shrinking(firstAfterWarmUp, 3, 10)
+                .reproduce(new Forms(isolations(3), 3, List.of(keys, aged), List.of()))
+                .candidate();
+
+        assertEquals(isNeeded ? aged : keys, result.widenings());
+        assertEquals(2, subset(result));
     }
 
     @Test
