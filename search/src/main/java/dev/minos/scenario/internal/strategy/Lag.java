@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * A follower falls behind until it needs a snapshot, which it gets over a slow link while clients go on using it. Once that
- * has worked, it also crashes while it installs one.
+ * has worked, it also crashes while it installs one, in turns with watchers if the store has watches.
  */
 public final class Lag implements Strategy {
     /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
@@ -42,6 +42,7 @@ public final class Lag implements Strategy {
     private int writes;
     private boolean hasBegun;
     private int crashes;
+    private boolean wasCrash;
     private boolean isEnough;
     private boolean isHopeless;
 
@@ -95,7 +96,10 @@ public final class Lag implements Strategy {
         long longest = 2 * context.failover() + Math.min(40_000, 10L * writes);
         List<Plan.Step> steps =
                 new ArrayList<>(List.of(When.then(0).inject(away, context.scale() / 2, writes, longest)));
-        if (isEnough && canCrash(context)) {
+        boolean canWatch = context.workloads().contains(WorkloadSource.WATCH);
+        boolean isCrash = isEnough && canCrash(context) && !(canWatch && wasCrash);
+        wasCrash = isCrash;
+        if (isCrash) {
             // Slow fsyncs stretch the moments in which only some of its files are new.
             long patience = longest + 2 * context.failover() + 15_000;
             long after = (crashes++ % FSYNCS) * FSYNC_MILLIS + context.choices().between(10, FSYNC_MILLIS - 10);
@@ -109,7 +113,7 @@ public final class Lag implements Strategy {
             steps.add(When.then(0).inject(Fault.parse("throttle all>" + node + " " + SLOW_TRANSFER), TRANSFER_MILLIS));
         }
         // A watch is the one request that lasts through an installation. Registers show more else, so they go first.
-        boolean watches = hasBegun && context.workloads().contains(WorkloadSource.WATCH);
+        boolean watches = hasBegun && canWatch;
         hasBegun = true;
         return new Draft(TrafficProfile.FILLING, steps, watches ? List.of(WorkloadSource.WATCH) : List.of());
     }

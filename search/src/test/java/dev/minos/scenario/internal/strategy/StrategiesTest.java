@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -199,6 +200,29 @@ final class StrategiesTest {
                             .anyMatch(episode -> episode.parts().get(0).valueBytes() > 9 << 10),
                     line);
         });
+    }
+
+    @Test
+    void watchersAndCrashesTakeTurnsOnceALagIsLongEnough() {
+        Repertoire watchable = new Repertoire(
+                Map.of(WorkloadSource.REGISTERS, Workloads::registers, WorkloadSource.WATCH, Workloads::registers),
+                ALL.faults(),
+                ALL.events(),
+                ALL.sizes(),
+                ALL.options(),
+                true,
+                false,
+                ALL.promises());
+        DrawContext context = new Generator(watchable, 1).context(DISKS, LIGHT);
+        Lag lag = new Lag();
+        lag.ended(outcome(generator.draw(1, DISKS, LIGHT, lag::draw).scenario(), receipt("n2")));
+
+        List<String> later = Stream.generate(() -> lag.draw(context))
+                .limit(4)
+                .map(draft -> draft.steps().get(1).fault().line().split(" ", -1)[0] + " " + draft.workloads())
+                .toList();
+
+        assertEquals(List.of("slow-fsync []", "throttle [watch]", "slow-fsync []", "throttle [watch]"), later);
     }
 
     @Test
