@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -110,7 +111,9 @@ final class Shrinking {
         if (runs.alwaysFails(smallest, replays)) {
             return smallest;
         }
-        failing.replaceAll(candidate -> repeating.longer(candidate, forms));
+        // The warm cluster had taken writes too, which may have hidden the need for a warm-up.
+        Set<Widening> first = failing.get(0).widenings();
+        failing.replaceAll(candidate -> repeating.longer(candidate.widened(first), forms));
         for (int i = failing.size() - 1; i >= 0; i--) {
             // Each further try is another chance to be lucky, so it needs one more failure.
             if (runs.alwaysFails(failing.get(i), replays + 1)) {

@@ -287,6 +287,35 @@ final class ShrinkingTest {
     }
 
     @Test
+    void theSmallestPlanGetsBackAWarmUpThatAWarmClusterHadReplaced() throws Exception {
+        Trials ageing = new Trials() {
+            @Override
+            public Trial warm(Candidate candidate) {
+                return trial(candidate, (subset(candidate) & 2) != 0);
+            }
+
+            @Override
+            public Trial fresh(Candidate candidate) {
+                boolean isAged = candidate.widenings().contains(Widening.EARLIER_WRITES);
+                return trial(candidate, isAged && (subset(candidate) & 2) != 0);
+            }
+
+            @Override
+            public boolean isLate() {
+                return false;
+            }
+        };
+        Set<Widening> aged = Set.of(Widening.EARLIER_WRITES);
+
+        Candidate result = new Shrinking(ageing, 3, 10)
+                .reproduce(new Forms(isolations(3), 3, List.of(Set.of(), aged), List.of()))
+                .candidate();
+
+        assertEquals(aged, result.widenings());
+        assertEquals(2, subset(result));
+    }
+
+    @Test
     void whatNeverFailsAgainIsTheOriginal() throws Exception {
         Shrinking.Result result = shrink(3, new Clusters(1, (candidate, leader) -> false));
         assertEquals(
