@@ -104,7 +104,7 @@ final class OverlappingSnapshotsIT {
 
     /** One chunk for each file. */
     private static List<InstallSnapshotRequestProto> chunks(Path snapshot, ClusterIdentity leader) throws Exception {
-        Path group = snapshot.getParent().getParent();
+        Path group = snapshot.resolve("../..").normalize();
         RaftRpcRequestProto header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8("n1"))
                 .setReplyId(ByteString.copyFromUtf8("n3"))

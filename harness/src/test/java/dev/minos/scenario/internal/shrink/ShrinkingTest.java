@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ final class ShrinkingTest {
         private final BiPredicate<Candidate, Integer> fails;
         private int leader;
         /** The real time of each round; null if that is the candidate's own. */
-        private Duration round;
+        private @Nullable Duration round;
 
         Clusters(long seed, BiPredicate<Candidate, Integer> fails) {
             this.random = new Random(seed);
