@@ -177,7 +177,8 @@ public final class SnapshotDirectory implements StateMachineStorage {
         latest = info(finished);
         List<Path> snapshots = snapshots();
         for (Path old : snapshots.subList(0, Math.max(0, snapshots.size() - KEPT))) {
-            FileUtils.deleteFully(old);
+            // Half a snapshot under its name would look damaged.
+            FileUtils.deleteFully(Files.move(old, unfinished));
         }
     }
 
