@@ -1,6 +1,7 @@
 package dev.minos.kv;
 
 import dev.minos.kv.internal.startup.AddressChange;
+import dev.minos.kv.internal.startup.DataDirectory;
 import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.internal.startup.Joining;
 import dev.minos.kv.internal.startup.NodeParts;
@@ -57,17 +58,18 @@ public final class KvNode implements AutoCloseable {
      */
     void join() throws StartException, IOException, InterruptedException {
         new AddressChange(config, parts.data(), parts.peers()).announce(raft);
-        boolean isRemoved = raft.isRemoved();
-        if (config.join().isEmpty() && isRemoved) {
-            log.atWarn()
-                    .addKeyValue("id", config.self().id())
-                    .log("this node was removed from its cluster: it serves nothing until it rejoins with --join");
-        }
-        if (!config.join().isEmpty() && (isRemoved || !parts.data().isJoined())) {
+        DataDirectory data = parts.data();
+        if (config.join().isEmpty()) {
+            if (data.isJoining() && data.holdsData()) {
+                log.atWarn()
+                        .addKeyValue("id", config.self().id())
+                        .log("this node was removed from its cluster, or has not finished joining it: it serves nothing"
+                                + " until it joins with --join");
+            }
+        } else if (data.isJoining() || !data.isJoined()) {
             if (raft.isAlone()) {
-                String why = "--join: " + config.self().id() + " already forms its own cluster, with data in "
-                        + config.data() + "; to join another one, start it with an empty directory";
-                throw new StartException(ExitCode.DATA, why, new IllegalStateException(why));
+                requireOwnCluster();
+                return;
             }
             new Joining(
                             config.self(),
@@ -79,6 +81,21 @@ public final class KvNode implements AutoCloseable {
                     .run();
             parts.data().markJoined();
             log.atInfo().addKeyValue("id", config.self().id()).log("joined the cluster");
+        }
+    }
+
+    /** The last member of a cluster has no one to ask, and the only copy of its data. */
+    private void requireOwnCluster() throws StartException {
+        boolean namesAnother = config.join().stream()
+                .map(address -> parts.peers()
+                        .identity(Peer.hostAndPort(address))
+                        .handle((answer, unreachable) -> answer == null ? null : answer.cluster())
+                        .join())
+                .anyMatch(theirs -> theirs != null && !theirs.equals(raft.clusterId()));
+        if (namesAnother || !parts.data().hasHadOthers()) {
+            String why = "--join: " + config.self().id() + " already forms its own cluster, with data in "
+                    + config.data() + "; start it without --join, or with another, empty directory to join";
+            throw new StartException(ExitCode.DATA, why, new IllegalStateException(why));
         }
     }
 

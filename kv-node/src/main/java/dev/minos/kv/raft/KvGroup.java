@@ -3,6 +3,7 @@ package dev.minos.kv.raft;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.raft.internal.group.AppliedMessage;
 import dev.minos.kv.raft.internal.group.CheckedWrites;
+import dev.minos.kv.raft.internal.group.Conf;
 import dev.minos.kv.raft.internal.group.Debounce;
 import dev.minos.kv.raft.internal.group.Delays;
 import dev.minos.kv.raft.internal.group.HeavyWrites;
@@ -51,7 +52,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
@@ -451,17 +451,9 @@ public final class KvGroup {
         proposals.shutdown();
     }
 
-    /** Whether the group has members and this node is not one of them, according to its log or to a leader. */
-    public boolean isRemoved() {
-        return machine.isDismissed()
-                || (!division.getRaftConf().getCurrentPeers().isEmpty() && !isMember());
-    }
-
-    boolean isMember() {
-        RaftConfiguration members = division.getRaftConf();
-        return Stream.concat(
-                        members.getCurrentPeers().stream(), members.getCurrentPeers(RaftPeerRole.LISTENER).stream())
-                .anyMatch(peer -> peer.getId().equals(division.getId()));
+    /** Whether this disk is in the latest list of members that it has. */
+    public boolean isMember() {
+        return Conf.of(division.getRaftConf()).all().anyMatch(identity::isThisDisk);
     }
 
     /** On the leader: whether a follower could lead at once. Until it can, Ratis would reject every write. */

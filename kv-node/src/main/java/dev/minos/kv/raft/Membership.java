@@ -2,6 +2,7 @@ package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
 import dev.minos.kv.internal.cluster.Disks;
+import dev.minos.kv.internal.cluster.HandedOverException;
 import dev.minos.kv.internal.cluster.JoinStatus;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.internal.support.Daemons;
@@ -220,6 +221,8 @@ public final class Membership {
 
     private CompletableFuture<Removal> removeMember(String id) {
         Conf current = members();
+        // At once, so that the last member always knows that it once had others.
+        current.all().forEach(joins.identity()::learnDisk);
         Conf next = current.without(id);
         if (next.voters().isEmpty()) {
             return refused(id + " is the only voter");
@@ -233,10 +236,21 @@ public final class Membership {
         return keepsQuorum
                 .thenComposeAsync(
                         keeps -> keeps
-                                ? removeIfUnchanged(current, id)
+                                ? (id.equals(division.getId().toString()) ? makeWay() : removeIfUnchanged(current, id))
                                 : busy(tooFew + "; remove those that are down or stalled first"),
                         Daemons.BLOCKING)
                 .thenApply(done -> current.has(id) ? Removal.REMOVED : Removal.NOT_A_MEMBER);
+    }
+
+    /**
+     * A leader does not remove itself. Should that be interrupted, it could have the longest log and yet be unable to campaign,
+     * and so block every election.
+     */
+    private CompletableFuture<Void> makeWay() {
+        return handOver()
+                .thenCompose(tried -> division.getInfo().isLeader()
+                        ? busy("the leader cannot be removed before another member has taken over; try again")
+                        : CompletableFuture.failedFuture(new HandedOverException()));
     }
 
     /** Ratis compares only ids, so a list from before a move or a record of disks would undo it. */
@@ -278,10 +292,7 @@ public final class Membership {
 
     /** Transfers the leadership, trying the fastest follower first. */
     CompletableFuture<Void> handOver() {
-        // A removed member still calls itself the leader, and a transfer could block for good while Ratis closes it.
-        if (!division.getInfo().isAlive()
-                || !division.getInfo().isLeader()
-                || !members().has(division.getId().toString())) {
+        if (!division.getInfo().isAlive() || !division.getInfo().isLeader()) {
             return CompletableFuture.completedFuture(null);
         }
         List<RaftPeerId> near = check.successors().stream()

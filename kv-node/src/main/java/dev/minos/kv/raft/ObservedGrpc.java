@@ -3,43 +3,43 @@ package dev.minos.kv.raft;
 import dev.minos.kv.internal.cluster.ClusterCheck;
 import dev.minos.kv.internal.cluster.NodeProbe;
 import dev.minos.kv.internal.cluster.StampingRpc;
-import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.inbound.RaftService;
 import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.BacklogCheck;
-import dev.minos.kv.raft.internal.transport.BeforeSnapshots;
+import dev.minos.kv.raft.internal.transport.Connections;
 import dev.minos.kv.raft.internal.transport.DiskCheck;
-import dev.minos.kv.raft.internal.transport.FlushBeforeAck;
-import dev.minos.kv.raft.internal.transport.LeaderRequests;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.raft.internal.transport.RecipientCheck;
 import dev.minos.kv.raft.internal.transport.SerializingInterceptor;
-import dev.minos.kv.raft.internal.transport.Strain;
 import dev.minos.kv.security.Tls;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.util.TimeDuration;
 
 /**
- * Ratis' gRPC transport, with every append reply passed to the {@link ReadIndex} of its group, and every snapshot that
- * is sent to its {@code Transfers} and through {@code ChunkBuffers}. What comes from other members passes guards
- * against other clusters, wrong disks and bugs in Ratis: {@link ClusterCheck}, {@link RecipientCheck}, {@link DiskCheck},
- * {@link SerializingInterceptor}, {@link FlushBeforeAck}, {@link BeforeSnapshots}, {@code OvertakenEntries}. Ratis
- * makes this object itself, from the class name in its configuration; its settings come in the {@link Parameters}.
+ * Ratis' gRPC transport, with a {@link NodeAppender} for what a leader sends and a {@link RaftService} for what arrives. Before
+ * that, a request passes guards against other clusters and wrong disks: {@link ClusterCheck}, {@link RecipientCheck} and {@link
+ * DiskCheck}. Ratis makes this object itself, from the class name in its configuration; its settings come in the {@link Parameters}.
  */
 public final class ObservedGrpc implements RpcType {
     private static final String OBSERVERS = "minos.observers";
 
     /** Hands the groups' read indexes to the transport of one server, and its certificates. */
-    static Parameters parameters(Observers observers, RaftSettings settings, DiskCheck disk) {
+    static Parameters parameters(Observers observers, RaftSettings settings, RaftService service) {
         Parameters parameters = new Parameters();
         settings.interference().prepare(parameters);
         GrpcServices.Customizer interfering = GrpcConfigKeys.Server.servicesCustomizer(parameters);
@@ -48,15 +48,10 @@ public final class ObservedGrpc implements RpcType {
                 AppendsOnEventLoop.configure(builder);
             }
             // What is added last sees a message first.
-            NettyServerBuilder guarded = builder.intercept(
-                            new BeforeSnapshots(observers::temporary, observers::isLoadingSnapshot))
-                    .intercept(new LeaderRequests(observers))
-                    .intercept(disk)
+            NettyServerBuilder guarded = service.addTo(builder)
+                    .intercept(new DiskCheck(observers))
                     .intercept(new SerializingInterceptor(id -> observers.of(id).turn()))
-                    .intercept(new Strain.Marking(observers))
-                    .intercept(new FlushBeforeAck(observers::log))
                     .intercept(new BacklogCheck(observers))
-                    .intercept(observers.abstention())
                     .intercept(new RecipientCheck(observers::self));
             return (interfering == null ? guarded : interfering.customize(guarded, types))
                     .addService(NodeProbe.service(observers.identity()))
@@ -81,8 +76,13 @@ public final class ObservedGrpc implements RpcType {
         return new GrpcFactory(parameters) {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
-                observers.server(server);
-                return new StampingRpc(super.newRaftServerRpc(server), observers.identity(), observers::member);
+                GrpcServicesImpl grpc = (GrpcServicesImpl) super.newRaftServerRpc(server);
+                TimeDuration electionMax = RaftServerConfigKeys.Rpc.timeoutMax(server.getProperties());
+                observers.server(
+                        server,
+                        new Connections(
+                                grpc::getProxies, Duration.ofMillis(electionMax.toLong(TimeUnit.MILLISECONDS))));
+                return new StampingRpc(grpc, observers.identity(), observers::member);
             }
 
             @Override

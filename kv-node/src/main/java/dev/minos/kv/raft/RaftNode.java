@@ -2,22 +2,26 @@ package dev.minos.kv.raft;
 
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Disks;
+import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.raft.internal.group.Conf;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.KvStateMachine;
 import dev.minos.kv.raft.internal.group.NewFounder;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.raft.internal.group.RatisKeys;
+import dev.minos.kv.raft.internal.inbound.Candidacy;
+import dev.minos.kv.raft.internal.inbound.RaftService;
 import dev.minos.kv.raft.internal.storage.GroupCreation;
 import dev.minos.kv.raft.internal.storage.LogCheck;
 import dev.minos.kv.raft.internal.task.AddressTracker;
 import dev.minos.kv.raft.internal.task.Balancer;
+import dev.minos.kv.raft.internal.task.Departure;
 import dev.minos.kv.raft.internal.task.DiskRecorder;
 import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
 import dev.minos.kv.raft.internal.task.FirstElectionBackoff;
 import dev.minos.kv.raft.internal.task.IdentityAgreement;
 import dev.minos.kv.raft.internal.task.Watchdog;
-import dev.minos.kv.raft.internal.transport.DiskCheck;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
@@ -27,15 +31,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -65,7 +70,7 @@ public final class RaftNode implements AutoCloseable {
     private final List<Chore> chores;
     private final ClusterIdentity identity;
     private final IdentityAgreement agreement;
-    private final AtomicBoolean isStopping;
+    private final Observers observers;
 
     /**
      * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster. After the
@@ -121,26 +126,25 @@ public final class RaftNode implements AutoCloseable {
                 log.warn("{}", mended);
             }
         }
-        Observers observers = new Observers(identity, keys.id(0));
+        Observers observers = new Observers(identity, keys.id(0), ending);
         StoreMemory memory = StoreMemory.of(settings.cacheBytes(), settings.groups());
-        DiskCheck disk = new DiskCheck(observers, ending);
+        RaftService service = new RaftService(observers);
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         for (int i = 0; i < keys.number(); i++) {
             RaftGroupId id = keys.id(i);
-            machines.put(
-                    id, new KvStateMachine(settings, memory, observers.of(id), ending::broken, () -> disk.elected(id)));
+            machines.put(id, new KvStateMachine(settings, memory, observers.of(id), ending::broken));
         }
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);
         RaftServer server = server(
                 self,
                 RatisKeys.of(settings, bound, machines.size() > 1 ? 0 : turn(self, members)),
-                ObservedGrpc.parameters(observers, settings, disk),
+                ObservedGrpc.parameters(observers, settings, service),
                 machines);
         try {
             // Before any group has read the addresses that are in its log: Ratis keeps the first that it hears for a
             // peer, and here that is our view.
             server.getServerRpc().addRaftPeers(others(self, peers));
-            server.start();
+            Map<RaftGroupId, Candidacy> candidacies = start(server, service, machines.keySet(), identity);
             replay(machines.values());
             List<KvGroup> groups = new ArrayList<>();
             for (Map.Entry<RaftGroupId, KvStateMachine> entry : machines.entrySet()) {
@@ -162,13 +166,31 @@ public final class RaftNode implements AutoCloseable {
             if (identity.record().backup() == null) {
                 observers.onForeignCall(new NewFounder(groups, isFirstStart, ending));
             }
-            return new RaftNode(settings, self, keys, server, memory, groups, observers, ending);
+            return new RaftNode(settings, self, keys, server, memory, groups, observers, candidacies);
         } catch (IOException | RuntimeException e) {
             try (memory) {
                 server.close();
             }
             throw e;
         }
+    }
+
+    /** A node that is in no list of members, or has dropped out of one, waits to be added. */
+    private static Map<RaftGroupId, Candidacy> start(
+            RaftServer server, RaftService service, Set<RaftGroupId> groups, ClusterIdentity identity)
+            throws IOException {
+        Map<RaftGroupId, Candidacy> candidacies = new HashMap<>();
+        for (RaftGroupId group : groups) {
+            candidacies.put(group, service.serve(server.getDivision(group)));
+        }
+        server.start();
+        for (RaftGroupId group : groups) {
+            if (Conf.of(server.getDivision(group).getRaftConf()).all().noneMatch(identity::isThisDisk)) {
+                identity.record().recordJoining(true);
+            }
+        }
+        candidacies.values().forEach(Candidacy::update);
+        return candidacies;
     }
 
     /** The node serves nothing until this returns, so its reads do not go back across a restart. */
@@ -243,14 +265,15 @@ public final class RaftNode implements AutoCloseable {
             StoreMemory memory,
             List<KvGroup> groups,
             Observers observers,
-            Ending ending) {
+            Map<RaftGroupId, Candidacy> candidacies) {
+        Ending ending = observers.ending();
         this.self = self;
         this.keys = keys;
         this.server = server;
         this.memory = memory;
         this.groups = List.copyOf(groups);
         this.identity = observers.identity();
-        this.isStopping = observers.abstention().isStopping();
+        this.observers = observers;
         this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
         this.chores = List.of(
                 agreement,
@@ -266,8 +289,14 @@ public final class RaftNode implements AutoCloseable {
                         this.groups.stream()
                                 .map(group -> group.division().getInfo())
                                 .toList()),
-                new Watchdog(server, this.groups, settings.electionMax(), ending),
-                new FastFailover(server, this.groups, id -> observers.of(id).turn(), settings.electionMin()),
+                new Watchdog(observers.connections(), this.groups, ending),
+                new Departure(
+                        this.groups,
+                        List.copyOf(candidacies.values()),
+                        (StampingRpc) server.getServerRpc(),
+                        observers,
+                        settings.electionMin()),
+                new FastFailover(server, this.groups, observers, settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
                 new Balancer(this.groups));
         chores.forEach(Chore::start);
@@ -332,11 +361,6 @@ public final class RaftNode implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Whether this member, according to its own logs, has been removed from a group. */
-    public boolean isRemoved() {
-        return groups.stream().anyMatch(KvGroup::isRemoved);
-    }
-
     /** Whether this member, according to its own logs, belongs to every group. */
     public boolean isMember() {
         return groups.stream().allMatch(KvGroup::isMember);
@@ -347,17 +371,18 @@ public final class RaftNode implements AutoCloseable {
         return isMember() && groups.get(0).status().members().size() == 1;
     }
 
-    /** Grows with every log entry that arrives. */
+    /** Grows with every log entry that arrives, and while a large one does. */
     public long progress() {
-        return groups.stream()
-                .map(KvGroup::status)
-                .mapToLong(status -> status.last() + status.applied())
-                .sum();
+        return observers.receipts().get()
+                + groups.stream()
+                        .map(KvGroup::status)
+                        .mapToLong(status -> status.last() + status.applied())
+                        .sum();
     }
 
     /** Before closing: transfers the leadership of each group that this node leads, where possible. */
     public void handOver() {
-        isStopping.set(true);
+        observers.isStopping().set(true);
         chores.forEach(Chore::close);
         CompletableFuture.allOf(groups.stream()
                         .map(group -> group.membership().handOver())

@@ -17,9 +17,25 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 
 /** The state machine of {@link PlainRatis}: it counts the writes that were applied, and answers everything with that number. */
-final class PlainCounter extends BaseStateMachine {
+public final class PlainCounter extends BaseStateMachine {
     private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
     private final AtomicLong writes = new AtomicLong();
+    private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
+
+    public void stallSyncsUntil(CompletableFuture<Void> end) {
+        disk = end;
+    }
+
+    /** Ratis waits for this before it syncs the log. */
+    @Override
+    public DataApi data() {
+        return new DataApi() {
+            @Override
+            public CompletableFuture<Void> flush(long index) {
+                return disk;
+            }
+        };
+    }
 
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {

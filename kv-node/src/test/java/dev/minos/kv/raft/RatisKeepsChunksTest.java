@@ -11,7 +11,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 
-/** Why there are {@code ChunkBuffers}. Should this fail with a newer Ratis, they can go. */
+/** Reproduces a finding. Should this fail with a newer Ratis, that finding is fixed. */
 final class RatisKeepsChunksTest {
     @Test
     void whatWasSentIsKeptUntilItsTimeIsOver() {

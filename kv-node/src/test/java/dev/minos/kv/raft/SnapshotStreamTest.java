@@ -17,7 +17,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 
-/** Why chunks of a snapshot have little time. Should this fail with a newer Ratis, {@code RatisKeys} can give them more. */
+/** Reproduces a finding. Should this fail with a newer Ratis, that finding is fixed. */
 final class SnapshotStreamTest {
     private static final TimeDuration PATIENCE = TimeDuration.valueOf(2, TimeUnit.SECONDS);
 

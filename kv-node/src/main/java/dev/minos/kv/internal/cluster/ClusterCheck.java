@@ -79,7 +79,7 @@ public final class ClusterCheck implements ServerInterceptor {
         @SuppressWarnings("unchecked") // The reply keeps its class.
         public void sendMessage(A message) {
             super.sendMessage(
-                    confirms && message instanceof AppendEntriesReplyProto reply
+                    confirms && message instanceof AppendEntriesReplyProto reply && reply.hasServerReply()
                             ? (A) Stamp.confirm(reply, identity.usedFormat())
                             : message);
         }

@@ -153,6 +153,15 @@ public final class ClusterIdentity {
         return disks == null ? null : incarnation;
     }
 
+    /**
+     * Whether a member in one of this node's lists is this node. An old list can have its id with an earlier disk, or with none,
+     * which a disk that is joining cannot take for its own.
+     */
+    public boolean isThisDisk(RaftPeer member) {
+        return member.getId().toString().equals(self)
+                && (Disks.of(member) == null ? !record.isJoining() : Disks.allows(member, disk()));
+    }
+
     /** The disk that has introduced itself under an id, or null. */
     public @Nullable String diskOf(String member) {
         return disks == null ? null : disks.all().get(member);

@@ -47,6 +47,13 @@ public interface ClusterRecord {
 
     default void recordOthers() throws IOException {}
 
+    /** Whether this disk waits to be added: it is new to its cluster or was removed, and no leader has called it a member since. */
+    default boolean isJoining() {
+        return false;
+    }
+
+    default void recordJoining(boolean isJoining) throws IOException {}
+
     /** Whether a build that did not record its groups has started all of them. */
     default boolean wasUpWithOlderBuild() {
         return false;

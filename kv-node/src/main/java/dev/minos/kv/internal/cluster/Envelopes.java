@@ -3,19 +3,63 @@ package dev.minos.kv.internal.cluster;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and replaces the header that each of the five requests between Raft servers has. */
 public final class Envelopes {
+    private static final int LEADER_FIELD = 19_794;
+
     private Envelopes() {}
+
+    /** The header of a request from this node to a peer, without a stamp. */
+    public static RaftRpcRequestProto.Builder header(RaftServer.Division from, RaftPeerId to) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(from.getId().toByteString())
+                .setReplyId(to.toByteString())
+                .setRaftGroupId(
+                        ProtoUtils.toRaftGroupIdProtoBuilder(from.getMemberId().getGroupId()));
+    }
+
+    /** The header of the reply to a request. */
+    public static RaftRpcReplyProto.Builder reply(RaftRpcRequestProto request, boolean isSuccess) {
+        return RaftRpcReplyProto.newBuilder()
+                .setRequestorId(request.getRequestorId())
+                .setReplyId(request.getReplyId())
+                .setRaftGroupId(request.getRaftGroupId())
+                .setCallId(request.getCallId())
+                .setSuccess(isSuccess);
+    }
+
+    public static RequestVoteReplyProto namingLeader(RequestVoteReplyProto.Builder reply, RaftPeer leader) {
+        return reply.setUnknownFields(
+                        field(LEADER_FIELD, leader.getRaftPeerProto().toByteString()))
+                .build();
+    }
+
+    /** Null if the voter knows no leader, or runs a build before 0.8.0. */
+    public static @Nullable RaftPeer leaderIn(RequestVoteReplyProto reply) {
+        ByteString leader = fieldIn(reply, LEADER_FIELD);
+        try {
+            return leader == null ? null : ProtoUtils.toRaftPeer(RaftPeerProto.parseFrom(leader));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("a reply names a malformed leader", e);
+        }
+    }
 
     /** A copy of a request with this node's stamp, for the disk of a member if that is known. */
     public static <Q> Q stamped(Q request, ClusterIdentity identity, @Nullable RaftPeer recipient) {

@@ -37,8 +37,14 @@ public record StampingRpc(GrpcServices grpc, ClusterIdentity identity, ClusterCh
         return Envelopes.stamped(request, identity, recipient);
     }
 
+    /** Ratis would close the group at any leader's order to shut down, even while this node joins. */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return askForVote(request).toBuilder().clearShouldShutdown().build();
+    }
+
+    /** Returns the reply as it is. */
+    public RequestVoteReplyProto askForVote(RequestVoteRequestProto request) throws IOException {
         return grpc.requestVote(stamped(request));
     }
 

@@ -174,7 +174,20 @@ public final class DataDirectory implements AutoCloseable, ClusterRecord {
     }
 
     public synchronized void markJoined() throws IOException {
+        mark.setProperty(NodeProperties.JOINING, "false");
         update(NodeProperties.JOINED, "true");
+    }
+
+    @Override
+    public boolean isJoining() {
+        return Boolean.parseBoolean(mark.getProperty(NodeProperties.JOINING));
+    }
+
+    @Override
+    public synchronized void recordJoining(boolean isJoining) throws IOException {
+        if (isJoining != isJoining()) {
+            update(NodeProperties.JOINING, String.valueOf(isJoining));
+        }
     }
 
     @Override

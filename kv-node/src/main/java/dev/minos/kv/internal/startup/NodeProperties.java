@@ -21,6 +21,7 @@ final class NodeProperties {
     static final String INCARNATION = "incarnation";
     static final String ADMITTED = "admitted";
     static final String JOINED = "joined";
+    static final String JOINING = "joining";
     static final String FOUNDERS = "founders";
     static final String CLUSTER = "cluster";
     static final String CLUSTER_FORMAT = "clusterFormat";

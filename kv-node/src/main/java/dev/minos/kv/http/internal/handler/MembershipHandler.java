@@ -8,6 +8,7 @@ import dev.minos.kv.http.internal.request.ServerJson;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.internal.cluster.ChangeRejectedException;
+import dev.minos.kv.internal.cluster.HandedOverException;
 import dev.minos.kv.internal.cluster.Removal;
 import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Failure;
@@ -140,6 +141,15 @@ record MembershipHandler(
 
     private Map<String, Object> describe(String id, Removal removal) {
         Map<String, Object> fields = new LinkedHashMap<>();
+        if (id.equals(raft.id())) {
+            // The log of a removed node ends before its removal is complete.
+            fields.put(
+                    "members",
+                    raft.groups().get(0).members().stream()
+                            .filter(member -> !member.id().equals(id))
+                            .map(StatusHandler::member)
+                            .toList());
+        }
         fields.put("changed", removal == Removal.REMOVED);
         if (removal == Removal.JOIN_CANCELLED) {
             fields.put("cancelled", true);
@@ -177,6 +187,9 @@ record MembershipHandler(
         }
         change.here()
                 .apply(group.membership())
+                .exceptionallyCompose(failure -> Replies.cause(failure) instanceof HandedOverException
+                        ? changeWhoeverLeads(group, change, System.nanoTime() + PATIENCE.toNanos())
+                        : CompletableFuture.failedFuture(failure))
                 .thenRun(() -> done(exchange, List.of(group), change))
                 .exceptionally(failure -> {
                     failed(exchange, group, Replies.cause(failure));

@@ -13,6 +13,7 @@ import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.Membership;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.internal.transport.Appenders;
+import dev.minos.kv.raft.internal.transport.NodeAppender;
 import dev.minos.kv.security.Tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds one node to one group, on the leader. It asks the node who it is, lets Ratis replicate to it, and aborts when it
+ * Adds one node to one group, on the leader. It asks the node who it is, replicates to it as a learner, and aborts when it
  * makes no progress or is cancelled. It runs on its own thread; any thread may look at it or cancel it.
  */
 public final class Join {
@@ -44,7 +45,6 @@ public final class Join {
     private final Context context;
     private final CompletableFuture<Void> result = new CompletableFuture<>();
     private final long beganNanos = System.nanoTime();
-    private volatile long progressNanos = beganNanos;
     private volatile Phase phase = Phase.CONTACTING;
     private volatile boolean cancelled;
 
@@ -82,15 +82,15 @@ public final class Join {
     }
 
     public JoinStatus status() {
-        Appenders.Staged staged = context.appenders().of(peer.id());
+        NodeAppender staged = context.appenders().of(peer.id());
         long now = System.nanoTime();
         return new JoinStatus(
                 peer.id(),
                 Peer.hostAndPort(peer.raft()),
                 phase,
-                staged == null ? -1 : staged.match(),
+                staged == null ? -1 : staged.getFollower().getMatchIndex(),
                 Duration.ofNanos(now - beganNanos),
-                Duration.ofNanos(now - progressNanos));
+                staged == null ? Duration.ofNanos(now - beganNanos) : staged.sinceProgress());
     }
 
     /** @param isInLog whether the leader's configuration has the node */
@@ -178,22 +178,21 @@ public final class Join {
             throw failed("it was cancelled");
         }
         context.appenders().remove(peer.id());
-        progressNanos = System.nanoTime();
         phase = Phase.CATCHING_UP;
         CompletableFuture<Void> changed = addition.get();
         try {
-            long progress = -1;
             while (!isDone(changed)) {
-                Appenders.Staged staged = context.appenders().of(peer.id());
+                NodeAppender staged = context.appenders().of(peer.id());
                 if (isInLog.getAsBoolean()) {
                     phase = Phase.COMMITTING;
-                } else if (staged != null) {
-                    progress = supervise(staged, progress);
+                } else if (staged != null && (cancelled || phase == Phase.ABORTING || hasStalled(staged))) {
+                    phase = Phase.ABORTING;
+                    staged.abortJoin();
                 }
             }
-            Appenders.Staged added = context.appenders().of(peer.id());
+            NodeAppender added = context.appenders().of(peer.id());
             if (added != null && peer.part() == Peer.Part.LISTENER) {
-                added.appender().endStagingOfListener();
+                added.endStaging();
             }
         } finally {
             context.appenders().remove(peer.id());
@@ -209,17 +208,8 @@ public final class Join {
         }
     }
 
-    /** Returns a number that grows while the node catches up. */
-    private long supervise(Appenders.Staged staged, long before) {
-        long progress = staged.match() + staged.chunks().get();
-        if (progress > before) {
-            progressNanos = System.nanoTime();
-        }
-        if (cancelled || phase == Phase.ABORTING || System.nanoTime() - progressNanos > STALL_TIMEOUT.toNanos()) {
-            phase = Phase.ABORTING;
-            staged.abort();
-        }
-        return Math.max(before, progress);
+    private static boolean hasStalled(NodeAppender staged) {
+        return staged.sinceProgress().compareTo(STALL_TIMEOUT) > 0;
     }
 
     /** Ratis reports this timeout only before it has appended the new configuration. */

@@ -9,7 +9,6 @@ import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.Checkpoints;
 import dev.minos.kv.raft.internal.storage.LiveStore;
 import dev.minos.kv.raft.internal.storage.MembersCopy;
-import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
 import dev.minos.kv.raft.internal.storage.VoteFile;
 import dev.minos.kv.raft.internal.transport.Committed;
@@ -31,7 +30,6 @@ import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -67,13 +65,11 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
 
     private final ClientId proposer;
     private final Committed committed;
-    private final Runnable elected;
     private final LiveStore store;
     private final SnapshotDirectory snapshots = new SnapshotDirectory();
     private final AppliedIndex applied = new AppliedIndex();
     private final Interference interference;
     private final Checkpoints checkpoints;
-    private final OvertakenEntries overtaken;
     private final ReadIndex reads;
     private final Backlog backlog;
     private final Consumer<String> fatal;
@@ -82,31 +78,23 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private @Nullable MembersCopy membersCopy;
     private volatile long restUntilNanos = System.nanoTime();
     private volatile @Nullable IOException snapshotFailure;
-    private volatile boolean isDismissed;
     private volatile boolean hasQuota;
 
     /**
      * @param transport what it knows of the same group
      * @param fatal told in one sentence when this replica can not go on
-     * @param elected runs when this member becomes the leader, before it serves
      */
     public KvStateMachine(
-            RaftSettings settings,
-            StoreMemory memory,
-            Observers.Group transport,
-            Consumer<String> fatal,
-            Runnable elected) {
+            RaftSettings settings, StoreMemory memory, Observers.Group transport, Consumer<String> fatal) {
         this.store = new LiveStore(settings.storeLimits(), memory);
         this.interference = settings.interference();
         this.checkpoints =
                 new Checkpoints(snapshots, store, transport.transfers(), settings.snapshotEvery(), settings.groups());
-        this.overtaken = transport.overtaken();
         this.reads = transport.reads();
         this.backlog = transport.backlog();
         this.proposer = transport.proposer();
         this.committed = transport.applied();
         this.fatal = fatal;
-        this.elected = elected;
     }
 
     /** Everything is in the log; Ratis only tells here that it is about to force the log to the disk. */
@@ -136,6 +124,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             VoteFile.install(storage, fatal);
             membersCopy =
                     MembersCopy.open(storage.getStorageDir().getCurrentDir().toPath());
+            committed.advance(membersCopy.latest());
             startFrom(checkpoints.open(storage, liveDirectory));
         });
     }
@@ -181,7 +170,6 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         if (position.index() >= 0) {
             setLastAppliedTermIndex(TermIndex.valueOf(position.term(), position.index()));
         }
-        overtaken.covered(position);
         checkpoints.startFrom(position.index());
         advance(position);
     }
@@ -246,32 +234,10 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         Message reply = isOurs ? new AppliedMessage(result) : Message.EMPTY;
         updateLastAppliedTermIndex(position.term(), position.index());
         advance(position);
-        dropOvertaken(position);
         if (checkpoints.isDue(position.index(), entry.getSerializedSize())) {
             shortenLog(position);
         }
         return CompletableFuture.completedFuture(reply);
-    }
-
-    /**
-     * Everything up to here has been applied, so that the log goes on behind whatever snapshot was put in place. A new one
-     * comes first: the file that begins behind the old one may go with those before it.
-     */
-    private void dropOvertaken(Position position) {
-        if (!overtaken.mayBe()) {
-            return;
-        }
-        try {
-            RaftLog raftLog = raftLog();
-            if (overtaken.in(raftLog) != null) {
-                checkpoints.take(position);
-                // From memory they are gone at once. Files that a kill leaves are deleted at the next start.
-                raftLog.purge(position.index());
-            }
-            overtaken.covered(Position.START);
-        } catch (IOException e) {
-            log.warn("could not drop the log entries that a snapshot replaced; retrying with the next entry", e);
-        }
     }
 
     private void shortenLog(Position position) {
@@ -301,7 +267,6 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         super.notifyTermIndexUpdated(term, index);
         Position position = new Position(term, index);
         advance(position);
-        dropOvertaken(position);
     }
 
     /** Asked for by hand. Ratis would not answer the request after an exception, so that is kept for the requester. */
@@ -318,22 +283,6 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             snapshotFailure = e;
             return RaftLog.INVALID_LOG_INDEX;
         }
-    }
-
-    /**
-     * A leader stops replicating to a removed member once the others have committed the removal, so the member's log may
-     * lack it. The leader then answers its request for votes by telling it to shut down; only that closes one group alone.
-     */
-    @Override
-    public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
-        if (!allServer) {
-            isDismissed = true;
-        }
-    }
-
-    /** Whether a leader has told this node that it is no member. */
-    public boolean isDismissed() {
-        return isDismissed;
     }
 
     /** Why the last snapshot that was asked for failed; null if it did not. */
@@ -365,9 +314,6 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
         super.notifyLeaderChanged(member, leader);
-        if (member.getPeerId().equals(leader)) {
-            elected.run();
-        }
         log.atInfo()
                 .addKeyValue("group", member.getGroupId())
                 .addKeyValue("leader", leader)
@@ -385,6 +331,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         super.notifyConfigurationChanged(term, index, members);
         try {
             Objects.requireNonNull(membersCopy).update(term, index, members);
+            committed.advance(membersCopy.latest());
         } catch (IOException e) {
             fatal.accept("the list of members cannot be written: " + e.getMessage());
             throw new UncheckedIOException(e);

@@ -97,13 +97,12 @@ public final class LeaderCheck {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** A new leader has had no time to get one, and a follower is sent no heartbeats while it receives a snapshot. */
+    /** A new leader has had no time to get one, and on a narrow link, heartbeats can queue behind the data that a follower lacks. */
     private boolean expectsLease() {
         Set<RaftPeerId> heard = new HashSet<>(lease.supporters());
         for (LogAppender appender : followers.appenders()) {
             if (appender instanceof NodeAppender sender
-                    && sender.sendsSnapshot()
-                    && sender.getFollower().getLastRpcResponseTime().elapsedTimeMs() < leaseLength.toMillis()) {
+                    && sender.sinceProgress().compareTo(leaseLength) < 0) {
                 heard.add(sender.getFollowerId());
             }
         }

@@ -23,8 +23,6 @@ public final class RatisKeys {
 
     private static final long SNAPSHOT_CHUNK_BYTES = 256 << 10;
 
-    private static final Duration SNAPSHOT_CHUNK = Duration.ofMillis(750);
-
     private static final Duration FIRST_ELECTION = Duration.ofMillis(200);
 
     private RatisKeys() {}
@@ -54,9 +52,6 @@ public final class RatisKeys {
         GrpcConfigKeys.Server.setBossGroupSize(keys, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(keys, 1);
         RaftServerConfigKeys.Rpc.setRequestTimeout(keys, time(Duration.ofSeconds(3)));
-        // Eight chunks of a snapshot may be on their way, each for this time. When the member is down, Ratis waits for
-        // all eight before it sends anything again, be it a heartbeat.
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(keys, time(SNAPSHOT_CHUNK));
         // Ratis' answer to the same call id: every submission of ours has a new one, so the cache is only heap.
         RaftServerConfigKeys.RetryCache.setExpiryTime(keys, time(Duration.ofSeconds(10)));
     }
@@ -97,11 +92,6 @@ public final class RatisKeys {
         // client.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(keys, false);
         RaftServerConfigKeys.Log.setCorruptionPolicy(keys, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
-        // The default lets a millisecond pass between two messages to a follower: most of what a linearizable read
-        // takes.
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(keys, TimeDuration.ZERO);
-        // Ten quick retries, then five a second for ever: a healed link is used at once.
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(keys, "1ms,10,200ms,1000000");
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(keys, SizeInBytes.valueOf(SNAPSHOT_CHUNK_BYTES));
         // How much of it is dropped is decided by Checkpoints.
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(keys, 0);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -24,6 +25,11 @@ public final class Acknowledgements {
             requests.reach(reply.getServerReply().getCallId())
                     .ifPresent(sent -> sentNanos.merge(follower, sent, (a, b) -> a - b > 0 ? a : b));
         }
+    }
+
+    public OptionalLong newest(RaftPeerId follower) {
+        Long sent = sentNanos.get(follower);
+        return sent == null ? OptionalLong.empty() : OptionalLong.of(sent);
     }
 
     /** The followers that have acknowledged a request of at most this age, newest first. */

@@ -7,8 +7,8 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Sends the commit index to a follower whose read waits for it. A heartbeat carries the commit index only while no entries
- * are in flight to that follower, so the notice may have to wait for their acknowledgement. Any thread.
+ * Sends the commit index to a follower whose read waits for it. A heartbeat commits only what that follower has
+ * acknowledged, so the notice may have to wait. Any thread.
  */
 final class CommitNotices {
     private final Map<RaftPeerId, Long> awaited = new ConcurrentHashMap<>();
@@ -27,8 +27,7 @@ final class CommitNotices {
         FollowerInfo follower = appender.getFollower();
         if (follower.getCommitIndex() >= index) {
             awaited.remove(appender.getFollowerId(), index);
-        } else if (follower.getMatchIndex() >= Math.max(index, follower.getNextIndex() - 1)
-                && awaited.remove(appender.getFollowerId(), index)) {
+        } else if (follower.getMatchIndex() >= index && awaited.remove(appender.getFollowerId(), index)) {
             appender.triggerHeartbeat();
         }
     }

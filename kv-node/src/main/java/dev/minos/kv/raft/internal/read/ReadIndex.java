@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Confirms that this node led the group at some moment after a read arrived (Raft §8, Ongaro's thesis §6.4).
- * It triggers heartbeats and watches their replies through {@code NodeAppender}, a subclass of Ratis' gRPC appender.
+ * It triggers heartbeats and watches their replies through {@code NodeAppender}.
  *
  * <p>Ratis' own read index is not used because it skips the confirmation when an earlier read was confirmed at the same
  * commit index; a leader that was cut off then answers from the past.
@@ -68,7 +68,6 @@ public final class ReadIndex {
         final long commit;
         final Map<LogAppender, Long> firstCallIds = new HashMap<>();
         final Set<RaftPeerId> confirmedBy = new HashSet<>();
-        final Set<LogAppender> asked = new HashSet<>();
 
         Round(RaftServer.Division division, long term, long commit) {
             this.division = division;
@@ -93,7 +92,6 @@ public final class ReadIndex {
             appenders.put(appender.getFollowerId(), appender);
             if (round != null) {
                 round.firstCallIds.put(appender, appender.getCallId());
-                round.asked.add(appender);
                 join = true;
             }
         }
@@ -114,16 +112,15 @@ public final class ReadIndex {
         }
         Round started = new Round(division, term, division.getRaftLog().getLastCommittedIndex());
         RaftConfiguration members = division.getRaftConf();
-        List<LogAppender> asked;
+        List<LogAppender> asked = new ArrayList<>();
         synchronized (lock) {
             boolean all = rounds++ % ROUNDS_PER_CHOICE == 0 || !isQuorum(members, lastConfirmedBy);
             for (LogAppender appender : appenders.values()) {
                 started.firstCallIds.put(appender, appender.getCallId());
                 if (all || lastConfirmedBy.contains(appender.getFollowerId())) {
-                    started.asked.add(appender);
+                    asked.add(appender);
                 }
             }
-            asked = List.copyOf(started.asked);
             round = started;
         }
         if (hasMajorities(started)) {
@@ -146,7 +143,6 @@ public final class ReadIndex {
             }
             for (LogAppender appender : appenders.values()) {
                 if (!round.confirmedBy.contains(appender.getFollowerId())) {
-                    round.asked.add(appender);
                     missing.add(appender);
                 }
             }
@@ -240,7 +236,6 @@ public final class ReadIndex {
         notices.sendIfDue(appender);
         Round running;
         boolean confirmed;
-        boolean unsent;
         synchronized (lock) {
             running = round;
             if (running == null) {
@@ -250,14 +245,9 @@ public final class ReadIndex {
             if (confirmed) {
                 running.confirmedBy.add(appender.getFollowerId());
             }
-            // Ratis forgets a trigger that arrives while it sends an earlier request. This is the reply to that one.
-            unsent = running.asked.contains(appender)
-                    && Long.valueOf(appender.getCallId()).equals(running.firstCallIds.get(appender));
         }
         if (confirmed && hasMajorities(running)) {
             finish(running);
-        } else if (unsent) {
-            appender.triggerHeartbeat();
         }
     }
 

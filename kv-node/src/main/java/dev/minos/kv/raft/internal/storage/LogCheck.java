@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * which a node could outvote those that remember what it forgot. Here the first is mended and the second refused.
  */
 public final class LogCheck {
-    static final String ADVICE =
+    public static final String ADVICE =
             "; remove this member and let it --join with an empty directory, or restore a backup if it was the only one";
 
     private final Path group;
@@ -64,6 +64,8 @@ public final class LogCheck {
         if (!MembersCopy.hasOriginal(current)) {
             throw missingMembers(current);
         }
+        MembersCopy.takeFromSnapshots(group.resolve("sm"), current);
+        LogFiles.in(current).dropOvertaken(SnapshotDirectory.newest(group.resolve("sm")));
         List<LogFiles.Segment> files = LogFiles.in(current).segments();
         for (LogFiles.Segment file : files) {
             look(file);

@@ -1,14 +1,23 @@
 package dev.minos.kv.raft.internal.storage;
 
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.common.collect.Lists;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /** The files of a Raft log as they lie on the disk before Ratis opens it, oldest first. */
 record LogFiles(List<Segment> segments) {
@@ -45,6 +54,44 @@ record LogFiles(List<Segment> segments) {
                 name.group(3) == null
                         ? new Segment(file, Long.parseLong(name.group(1)), Long.parseLong(name.group(2)))
                         : new Segment(file, Long.parseLong(name.group(3)), Long.MAX_VALUE));
+    }
+
+    /**
+     * Deletes the files of a log that disagrees with a snapshot at its last entry. Builds before 0.8.0 kept such entries when
+     * they received a snapshot, and went on after them in a new file. All entries of a file have the same term.
+     */
+    void dropOvertaken(TermIndex snapshot) throws IOException {
+        List<Segment> before = segments.stream()
+                .filter(segment -> segment.first() <= snapshot.getIndex())
+                .toList();
+        Segment at = before.isEmpty() ? null : before.get(before.size() - 1);
+        if (at == null
+                || at.last() < snapshot.getIndex()
+                || term(at).orElse(snapshot.getTerm()) == snapshot.getTerm()) {
+            return;
+        }
+        List<Segment> after = segments.subList(before.size(), segments.size());
+        boolean goesOn = at.last() == snapshot.getIndex()
+                && !after.isEmpty()
+                && term(after.get(0)).orElse(-1) >= snapshot.getTerm();
+        // In this order, a start after a crash finds the disagreement again, and no gap.
+        for (Segment segment : goesOn ? before : Lists.reverse(segments)) {
+            Files.delete(segment.file());
+        }
+    }
+
+    /** Of the file's first record, in the format of {@link OpenSegment}; empty unless that is whole and sound. */
+    private static OptionalLong term(Segment segment) throws IOException {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(segment.file()))) {
+            in.skipNBytes(OpenSegment.HEADER.length);
+            CheckedInputStream record = new CheckedInputStream(in, new CRC32C());
+            LogEntryProto entry = LogEntryProto.parseDelimitedFrom(record);
+            return entry != null && in.readInt() == (int) record.getChecksum().getValue()
+                    ? OptionalLong.of(entry.getTerm())
+                    : OptionalLong.empty();
+        } catch (EOFException | InvalidProtocolBufferException judgedByLogCheck) {
+            return OptionalLong.empty();
+        }
     }
 
     /**

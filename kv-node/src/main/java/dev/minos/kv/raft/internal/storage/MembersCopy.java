@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class MembersCopy {
     private static final Logger log = LoggerFactory.getLogger(MembersCopy.class);
     private static final String ORIGINAL = "raft-meta.conf";
+    private static final String WITH_SNAPSHOT = "members";
     private static final String DRAFT = "members.new";
 
     /**
@@ -38,7 +39,7 @@ public final class MembersCopy {
     private static final long NO_LIST_INDEX = -1;
 
     private final Path current;
-    private @Nullable RaftConfigurationProto stored;
+    private LogEntryProto latest = LogEntryProto.getDefaultInstance();
 
     private MembersCopy(Path current) {
         this.current = current;
@@ -73,12 +74,30 @@ public final class MembersCopy {
 
     /** Follows each of Ratis' writes. Every new leader logs the same members again, which needs no new copy. */
     public synchronized void update(long term, long index, RaftConfigurationProto members) throws IOException {
-        if (!members.equals(stored)) {
+        if (!latest.hasConfigurationEntry() || !members.equals(latest.getConfigurationEntry())) {
             DurableFiles.replace(
                     current.resolve(COPY), DRAFT, entry(term, index, members).toByteArray());
-            stored = members;
         }
+        latest = entry(term, index, members);
         repair(current);
+    }
+
+    public synchronized LogEntryProto latest() {
+        return latest;
+    }
+
+    /** Stores the members with a snapshot that has been received, so that one rename puts both in place. */
+    public static void addToSnapshots(Path snapshots, LogEntryProto members) throws IOException {
+        DurableFiles.replace(snapshots.resolve(WITH_SNAPSHOT), DRAFT, members.toByteArray());
+    }
+
+    /** Completes the installation of a snapshot that was interrupted before its members were stored. */
+    static void takeFromSnapshots(Path snapshots, Path current) throws IOException {
+        LogEntryProto received = read(snapshots.resolve(WITH_SNAPSHOT));
+        LogEntryProto original = read(current.resolve(ORIGINAL));
+        if (received != null && original != null && isOutdated(original, received)) {
+            DurableFiles.replace(current.resolve(ORIGINAL), DRAFT, received.toByteArray());
+        }
     }
 
     private static LogEntryProto entry(long term, long index, RaftConfigurationProto members) {

@@ -27,7 +27,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  * then {@link AppliedMark} misses it, unless the power has failed, too.
  */
 final class OpenSegment {
-    private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
+    static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
     private static final int CHECKSUM = 4;
     /** What a disk writes as a whole. */
     private static final int SECTOR = 512;

@@ -49,25 +49,6 @@ public final class SnapshotDirectory implements StateMachineStorage {
         reload();
     }
 
-    /**
-     * A leader has begun to send a snapshot: what others had begun, each as large as the store, will never be complete. Ratis
-     * leaves it there.
-     *
-     * @param requestId of the one that has begun; of one that was refused there is nothing, and everything stays
-     */
-    public static void forgetUnfinished(Path temporary, String requestId) throws IOException {
-        Path begun = temporary.resolve("snapshot-" + requestId);
-        if (!Files.isDirectory(begun)) {
-            return;
-        }
-        try (Stream<Path> children = Files.list(temporary)) {
-            for (Path other : children.filter(path -> name(path).startsWith("snapshot-") && !path.equals(begun))
-                    .toList()) {
-                FileUtils.deleteFully(other);
-            }
-        }
-    }
-
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         return latest;
@@ -119,13 +100,12 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
     /** The index of the newest complete snapshot in a directory, -1 where there is none. */
     static long newestIndex(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return -1;
-        }
-        List<Path> snapshots = snapshots(directory);
-        return snapshots.isEmpty()
-                ? -1
-                : termIndex(snapshots.get(snapshots.size() - 1)).getIndex();
+        return newest(directory).getIndex();
+    }
+
+    static TermIndex newest(Path directory) throws IOException {
+        List<Path> snapshots = Files.isDirectory(directory) ? snapshots(directory) : List.of();
+        return snapshots.isEmpty() ? TermIndex.INITIAL_VALUE : termIndex(snapshots.get(snapshots.size() - 1));
     }
 
     /** Where the files of the newest snapshot are, or null. */

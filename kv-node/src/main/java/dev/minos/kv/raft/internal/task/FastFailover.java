@@ -2,6 +2,7 @@ package dev.minos.kv.raft.internal.task;
 
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.internal.transport.Observers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -13,11 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -48,7 +47,7 @@ public final class FastFailover extends Chore {
 
     private final RaftServer server;
     private final List<KvGroup> groups;
-    private final Function<RaftGroupId, Lock> turns;
+    private final Observers observers;
     private final long patienceMillis;
     private final long turnMillis;
     private final Map<KvGroup, Leader> leaders = new HashMap<>();
@@ -62,13 +61,11 @@ public final class FastFailover extends Chore {
     /** This member's last one, for the place of {@code leader}. */
     private record Campaign(RaftPeerId leader, long nanos) {}
 
-    /** @param turns see {@code SerializingInterceptor} */
-    public FastFailover(
-            RaftServer server, List<KvGroup> groups, Function<RaftGroupId, Lock> turns, Duration electionMin) {
+    public FastFailover(RaftServer server, List<KvGroup> groups, Observers observers, Duration electionMin) {
         super("minos-succession", PERIOD);
         this.server = server;
         this.groups = groups;
-        this.turns = turns;
+        this.observers = observers;
         // A heartbeat comes each half of the timeout, at the latest.
         this.patienceMillis = electionMin.toMillis() * 2 / 3;
         this.turnMillis = electionMin.toMillis() / 2;
@@ -164,18 +161,6 @@ public final class FastFailover extends Chore {
         }
     }
 
-    /**
-     * Followers speak to each other in elections only. Who was down in the last one has a connection here that failed then,
-     * and gRPC would wait for seconds before it tries again.
-     */
-    private void connectAnew(RaftServer.Division division, RaftPeerId leader) {
-        for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
-            if (!peer.getId().equals(division.getId()) && !peer.getId().equals(leader)) {
-                server.getServerRpc().handleException(peer.getId(), new IOException("idle connection"), true);
-            }
-        }
-    }
-
     private void campaign(RaftServer.Division division, Leader leader) {
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         // A member that has nothing of the leader's term lacks what the others have, and would only raise the term.
@@ -183,8 +168,9 @@ public final class FastFailover extends Chore {
             return;
         }
         log.atInfo().addKeyValue("leader", leader.id).log("the leader's process has ended: campaigning");
-        connectAnew(division, leader.id);
-        Lock turn = turns.apply(division.getMemberId().getGroupId());
+        // Followers speak to each other in elections only, so a connection may have failed long ago.
+        observers.connections().replaceForVotes(division);
+        Lock turn = observers.of(division.getMemberId().getGroupId()).turn();
         turn.lock();
         try {
             server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()

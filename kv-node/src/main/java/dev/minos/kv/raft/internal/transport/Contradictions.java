@@ -64,7 +64,7 @@ record Contradictions(RaftLog log, Position committed, long term) {
         if (index >= committed.index()) {
             return index == committed.index() ? entryTerm != committed.term() : entryTerm < committed.term();
         }
-        // Up to its snapshot, the log may hold OvertakenEntries, and after a crash, entries that were being replaced.
+        // Up to its snapshot, the log may hold entries that were being replaced at a crash.
         boolean isLogCommitted =
                 index > log.getSnapshotIndex() && log.contains(TermIndex.valueOf(committed.term(), committed.index()));
         TermIndex own = isLogCommitted ? log.getTermIndex(index) : null;

@@ -3,12 +3,10 @@ package dev.minos.kv.raft.internal.transport;
 import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.support.RareWarning;
-import dev.minos.kv.raft.Ending;
 import dev.minos.kv.store.Position;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -29,21 +27,10 @@ public final class DiskCheck implements ServerInterceptor {
     private static final long NO_LEADER = -1;
 
     private final Observers observers;
-    private final Ending ending;
     private final RareWarning refusals = new RareWarning(DiskCheck.class, "refused a Raft request");
 
-    public DiskCheck(Observers observers, Ending ending) {
+    public DiskCheck(Observers observers) {
         this.observers = observers;
-        this.ending = ending;
-    }
-
-    /** A new disk that has received only the start of the log finds its id there, and could elect itself after a restart. */
-    public void elected(RaftGroupId group) {
-        RaftPeerId id = observers.self();
-        if (!Disks.allows(observers.member(group, id), observers.identity().disk())) {
-            ending.wrong("this disk has not finished joining as " + id + ", and must not lead; let it --join again with"
-                    + " an empty directory");
-        }
     }
 
     @Override
@@ -69,8 +56,10 @@ public final class DiskCheck implements ServerInterceptor {
             // A candidate, a deposed leader or one that calls a disk without data may know only this disk's
             // predecessor.
             if (leaderTerm(message) >= term && committed.index() >= 0 && isBelieved(header, division)) {
-                ending.wrong("the leader " + sender + " knows another disk as " + id
-                        + ": is the right volume mounted, here and on the other members? " + wayOut(id));
+                observers
+                        .ending()
+                        .wrong("the leader " + sender + " knows another disk as " + id
+                                + ": is the right volume mounted, here and on the other members? " + wayOut(id));
             }
             return refusal("the request of " + sender + " is meant for another disk of " + id);
         }
@@ -80,8 +69,10 @@ public final class DiskCheck implements ServerInterceptor {
         }
         String reason = "the leader " + sender + " contradicts " + contradicted;
         if (isBelieved(header, division) || (meant != null && hasAlwaysBeenAlone(division))) {
-            ending.wrong(reason + ": has this disk, or a majority of the others, returned from an older copy? "
-                    + wayOut(id));
+            observers
+                    .ending()
+                    .wrong(reason + ": has this disk, or a majority of the others, returned from an older copy? "
+                            + wayOut(id));
         }
         return refusal(reason);
     }

@@ -1,105 +1,91 @@
 package dev.minos.kv.raft.internal.transport;
 
-import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Disks;
-import dev.minos.kv.internal.cluster.Envelopes;
-import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.internal.support.Internals;
+import dev.minos.kv.internal.support.RareWarning;
+import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.read.Timeline;
-import java.lang.reflect.Method;
-import java.util.Iterator;
+import dev.minos.kv.raft.internal.storage.LogCheck;
+import dev.minos.kv.store.DamagedStoreException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.thirdparty.com.google.common.base.Throwables;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' gRPC log appender for one follower. It stamps each request with the cluster's identity, skips
- * {@code OvertakenEntries}, and reports snapshots to {@code Transfers}. The superclass is not part of Ratis' public API.
- * Runs on the appender's own threads.
+ * Sends a leader's log, snapshots and heartbeats to one follower, with Ratis' messages. It replaces Ratis' own appender, which
+ * limits the duration of a request, and sends no heartbeats while a large one is on its way.
+ *
+ * <p>One thread sends the requests and reads the replies, so only the public methods are for other threads.
  */
-public final class NodeAppender extends GrpcLogAppender {
-    private static final long COMMIT_INFO_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long IDLE_WAIT_MILLIS = 5;
+public final class NodeAppender extends LogAppenderBase {
+    /** While it waits for something that does not wake it. */
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    private final Observers observers;
     private final Observers.Group group;
-    private final ClusterIdentity identity;
-    private final ChunkBuffers buffers;
-    private final Timeline calls;
-    private final PauseTolerance pauses;
-    private final AtomicLong chunks = new AtomicLong();
-    private final AppenderSignal signal = new AppenderSignal();
+    private final long term;
+    private final Requests requests;
+    private final Transition transition;
+    private final Replicator replicator;
+    private final PeerStream<AppendEntriesRequestProto, AppendEntriesReplyProto> heartbeats;
+    private final Timeline calls = new Timeline();
+    private final PauseTolerance pauses = new PauseTolerance();
     private final Pacing pacing = new Pacing(this::mayWait, System::nanoTime);
-    private final AtomicLong refusedAtMatch = new AtomicLong(-1);
-    private List<Author> authors = List.of();
-    private long authorsIndex;
-    private volatile boolean isListener;
-    private volatile boolean sendsSnapshot;
-    private boolean hadNothingToSend;
-    private long commitInfoDueNanos = System.nanoTime();
+    private final RareWarning failures = new RareWarning(NodeAppender.class, "could not replicate to a follower");
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final AtomicLong callIds = new AtomicLong();
+    private final AtomicBoolean isHeartbeatAsked = new AtomicBoolean();
 
-    private NodeAppender(
-            RaftServer.Division division,
-            LeaderState leader,
-            FollowerInfo follower,
-            Observers observers,
-            Timeline calls,
-            PauseTolerance pauses) {
+    private long heartbeatDueNanos = System.nanoTime();
+
+    private NodeAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
         super(division, leader, follower);
-        this.isListener = division.getRaftConf().getPeer(follower.getId(), RaftPeerRole.LISTENER) != null;
-        this.calls = calls;
-        this.pauses = pauses;
+        this.observers = observers;
         this.group = observers.of(division.getMemberId().getGroupId());
-        this.identity = observers.identity();
-        this.buffers = new ChunkBuffers(GrpcConfigKeys.Server.installSnapshotRequestElementLimit(
-                division.getRaftServer().getProperties()));
+        this.term = division.getInfo().getCurrentTerm();
+        this.requests = new Requests(division, follower, observers);
+        this.transition = new Transition(division, group.reads());
+        PeerStream.Route route = new PeerStream.Route(observers.connections(), follower.getId(), this::wake);
+        this.replicator = new Replicator(this, requests, group.transfers(), route);
+        this.heartbeats = new PeerStream<>(
+                route, RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), Connections.Lane.HEARTBEATS);
     }
 
     public static LogAppender create(
             RaftServer.Division division, LeaderState leader, FollowerInfo follower, Observers observers) {
-        Observers.Group group = observers.of(division.getMemberId().getGroupId());
-        long term = division.getInfo().getCurrentTerm();
-        boolean isFirst = observers.isFirst(division.getMemberId().getGroupId());
-        BackoffReset backoff = new BackoffReset(follower.getErrorState(), System::nanoTime);
-        Timeline calls = new Timeline();
-        PauseTolerance pauses = new PauseTolerance();
-        Consumer<AppendEntriesReplyProto> replies = reply -> {
-            backoff.replied();
-            pauses.responded();
-            group.strain().replied(follower.getId().toString(), reply);
-            group.reads().acknowledgements().replied(follower.getId(), term, calls, reply);
-            if (isFirst) {
-                observers.gate().replied(follower.getId().toString(), term, reply);
-            }
-        };
-        NodeAppender appender = new NodeAppender(
-                division, new ObservedLeader(leader, group.reads(), replies), follower, observers, calls, pauses);
-        group.reads().appending(leader, appender);
-        if (!appender.isForMember()) {
-            group.joining().add(new Appenders.Staged(leader, appender, appender.chunks));
+        NodeAppender appender = new NodeAppender(division, leader, follower, observers);
+        appender.group.reads().appending(leader, appender);
+        if (appender.isForLearner()) {
+            appender.group.joining().add(appender);
         }
-        return pauses.around(appender);
+        return appender.pauses.around(appender);
     }
 
-    private boolean isForMember() {
-        return getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null;
+    /** Whether the follower is to be added once it has caught up. */
+    boolean isForLearner() {
+        return getLeaderState().isFollowerBootstrapping(getFollower());
     }
 
     /**
@@ -108,61 +94,149 @@ public final class NodeAppender extends GrpcLogAppender {
      */
     @Override
     public void start() {
-        if (isForMember() || getLeaderState().isFollowerBootstrapping(getFollower())) {
+        if (Disks.member(getServer().getRaftConf(), getFollowerId()) != null || isForLearner()) {
             super.start();
         } else {
             getLeaderState().restart(this);
         }
     }
 
-    /**
-     * Ratis marks only voters as caught up when it has added them. It would wait for this listener in every later join,
-     * and stop replicating to it when such a join fails. The method that ends this is not public.
-     */
-    public void endStagingOfListener() {
-        isListener = true;
-        try {
-            Method catchUp = getFollower().getClass().getDeclaredMethod("catchUp");
-            catchUp.setAccessible(true);
-            catchUp.invoke(getFollower());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Ratis has no FollowerInfoImpl.catchUp", e);
+    @Override
+    public void run() throws InterruptedException {
+        try (replicator;
+                heartbeats) {
+            while (isRunning()) {
+                long waitNanos = POLL_NANOS;
+                try {
+                    receive();
+                    waitNanos = group.silentTerm().get() == term ? POLL_NANOS : Math.min(sendHeartbeat(), sendLog());
+                    publish();
+                } catch (IOException | RuntimeException e) {
+                    failed(e);
+                }
+                boolean unused = wakeUps.tryAcquire(waitNanos, TimeUnit.NANOSECONDS);
+            }
         }
     }
 
-    public boolean sendsSnapshot() {
-        return sendsSnapshot;
+    /** Ratis would start another appender, and take its follower for a learner for good. */
+    private void failed(Exception failure) {
+        if (!isRunning()) {
+            return;
+        }
+        for (Throwable cause : Throwables.getCausalChain(failure)) {
+            if (cause instanceof DamagedStoreException || cause instanceof ChecksumException) {
+                observers.ending().wrong(cause.getMessage() + LogCheck.ADVICE);
+            }
+        }
+        failures.log(getFollowerId() + ": " + Reasons.ofRootCause(failure));
+        replicator.failed();
     }
 
-    /** The superclass needs Ratis' own transport. */
-    @Override
-    public GrpcServicesImpl getServerRpc() {
-        return (GrpcServicesImpl) ((StampingRpc) getServer().getRaftServer().getServerRpc()).grpc();
+    private void receive() {
+        for (AppendEntriesReplyProto reply = heartbeats.poll(); reply != null; reply = heartbeats.poll()) {
+            if (!PeerStream.isReceipt(reply)) {
+                replicator.heartbeatAnswered(reply);
+                replied(reply);
+            }
+        }
+        boolean unused = heartbeats.closeIfFailed();
+        replicator.receive();
     }
 
-    @Override
-    public AwaitForSignal getEventAwaitForSignal() {
-        return signal;
+    /** After the {@link Progress} has taken the reply in. */
+    void replied(AppendEntriesReplyProto reply) {
+        String follower = getFollowerId().toString();
+        getFollower().updateLastRpcResponseTime();
+        pauses.responded();
+        publish();
+        if (reply.getResult() == AppendResult.SUCCESS) {
+            getFollower().updateCommitIndex(reply.getFollowerCommit());
+        } else if (reply.getResult() == AppendResult.NOT_LEADER && reply.getTerm() > term) {
+            stepDown(reply.getTerm());
+        }
+        getLeaderState().onAppendEntriesReply(this, reply);
+        group.strain().replied(follower, reply);
+        group.reads().acknowledgements().replied(getFollowerId(), term, calls, reply);
+        if (observers.isFirst(getServer().getMemberId().getGroupId())) {
+            observers.gate().replied(follower, term, reply);
+        }
+        group.reads().replied(this, reply);
     }
 
-    /**
-     * Ratis wakes every appender after each reply and whenever any follower's commit index moves: some twenty times for
-     * one entry among five nodes, nearly always to find nothing to send. Any thread.
-     */
-    @Override
-    public void notifyLogAppender() {
-        if (sendsSnapshot
-                || getLeaderState().isFollowerBootstrapping(getFollower())
-                || (!pacing.isPaused() && hasWork())) {
-            signal.signal();
+    /** Ratis ignores the term of a learner, which would then refuse this leader for ever. */
+    private void stepDown(long higherTerm) {
+        synchronized (getServer()) {
+            endStaging();
+            onFollowerTerm(higherTerm);
         }
     }
 
-    /** Without a stream to the follower and without entries, Ratis would spin until the next heartbeat is due. */
-    @Override
-    public long getWaitTimeMs() {
-        long pause = pacing.pauseMillis();
-        return pause > 0 ? pause : Math.max(super.getWaitTimeMs(), hadNothingToSend ? IDLE_WAIT_MILLIS : 0);
+    /** Tells Ratis how far the follower is. */
+    private void publish() {
+        FollowerInfo follower = getFollower();
+        Progress progress = replicator.progress();
+        if (progress.match() < follower.getMatchIndex()) {
+            follower.setSnapshotIndex(progress.match()); // No other call lowers the match index.
+        }
+        if (progress.next() < follower.getNextIndex()) {
+            follower.setNextIndex(progress.next());
+        } else {
+            follower.updateNextIndex(progress.next());
+        }
+        if (follower.updateMatchIndex(progress.match())) {
+            if (isForLearner() && transition.hasCaughtUp(progress.match())) {
+                // Ratis adds no node before this call. By itself, it would add one that lacks a thousand entries.
+                follower.setAttemptedToInstallSnapshot();
+            }
+            getLeaderState().onFollowerSuccessAppendEntries(follower);
+        }
+    }
+
+    /** Returns the time until the next one is due. Entries that the follower has accepted take the place of heartbeats. */
+    private long sendHeartbeat() throws IOException {
+        long interval = TimeUnit.MILLISECONDS.toNanos(getServer().properties().minRpcTimeoutMs()) / 2;
+        long now = System.nanoTime();
+        long acknowledged =
+                group.reads().acknowledgements().newest(getFollowerId()).orElse(now - interval);
+        long waitNanos = Math.max(acknowledged + interval - now, heartbeatDueNanos - now);
+        if (waitNanos > 0 && !isHeartbeatAsked.get()) {
+            return waitNanos;
+        }
+        if (heartbeats.hasRoom()) {
+            isHeartbeatAsked.set(false);
+            heartbeats.send(request(getPrevious(replicator.progress().match() + 1), List.of()));
+        }
+        heartbeatDueNanos = now + interval / 2;
+        return interval / 2;
+    }
+
+    /** Returns how long the thread may sleep, unless it is woken. */
+    private long sendLog() throws IOException {
+        long pauseMillis = pacing.pauseMillis();
+        long last = transition.lastFor(getFollowerId());
+        while (pauseMillis == 0 && replicator.send(last)) {
+            if (replicator.progress().next() > last && !replicator.progress().isProbing()) {
+                pacing.sent();
+                pauseMillis = pacing.pauseMillis();
+            }
+        }
+        if (pauseMillis > 0) {
+            return TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+        }
+        return replicator.isPausedAfterFailure()
+                        || Transition.isLeaving(getServer().getRaftConf(), getFollowerId())
+                ? POLL_NANOS
+                : Long.MAX_VALUE;
+    }
+
+    AppendEntriesRequestProto request(@Nullable TermIndex previous, List<LogEntryProto> entries) {
+        long callId = callIds.getAndIncrement();
+        pauses.asking(this);
+        calls.add(callId, System.nanoTime());
+        // Until it restarts, a new listener has the role of a follower.
+        boolean isListener = getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.LISTENER) != null;
+        return requests.append(callId, previous, entries, isListener || isForLearner());
     }
 
     private boolean mayWait() {
@@ -170,140 +244,64 @@ public final class NodeAppender extends GrpcLogAppender {
         ReadIndex reads = group.reads();
         return Pacing.isSpare(getFollowerId(), getServer().getId(), members.getCurrentPeers(), reads::matchIndex)
                 && members.getPreviousPeers().isEmpty()
-                && getHeartbeatWaitTimeMs() > 0
                 && !reads.servesReads(getFollowerId());
     }
 
-    private boolean hasWork() {
+    private void wake() {
+        if (wakeUps.availablePermits() == 0) {
+            wakeUps.release();
+        }
+    }
+
+    /** Ratis calls it several times for each entry, mostly when there is nothing to send. */
+    @Override
+    public void notifyLogAppender() {
         try {
-            return shouldSendAppendEntries();
+            if (!pacing.isPaused() && hasAppendEntries()) {
+                wake();
+            }
         } catch (IllegalStateException logIsClosed) {
-            return true;
+            wake();
         }
     }
 
     @Override
-    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
-            throws RaftLogIOException {
-        sendsSnapshot = false;
-        boolean isSilent = group.silentTerm().get() == getServer().getInfo().getCurrentTerm();
-        AppendEntriesRequestProto request = isSilent ? null : super.newAppendEntriesRequest(callId, heartbeat);
-        hadNothingToSend = request == null;
-        if (request == null) {
-            return null;
-        }
-        pauses.asking(this);
-        calls.add(callId, System.nanoTime());
-        if (request.getEntriesCount() > 0) {
-            pacing.sent();
-        } else if (request.hasPreviousLog()) {
-            resendIfUnacknowledged(request.getPreviousLog().getIndex());
-        }
-        AppendEntriesRequestProto.Builder changed = request.toBuilder().setLeaderCommit(safeCommit(request));
-        if (isListener) {
-            // Until it restarts, a new listener has the role of a follower. This flag keeps its election timer off.
-            changed.setInitializing(true);
-        }
-        // The addresses and commit indexes of all members are most of a small request. A follower uses them only to
-        // keep log entries that others still need, for which old values are safe.
-        long now = System.nanoTime();
-        if (now - commitInfoDueNanos >= 0 || changed.getInitializing()) {
-            commitInfoDueNanos = now + COMMIT_INFO_NANOS;
-        } else {
-            changed.clearCommitInfos();
-        }
-        return changed.setServerRequest(Disks.addressed(
-                        identity.stamp(request.getServerRequest()),
-                        getFollower().getPeer()))
-                .setUnknownFields(new LeaderHistory(group.applied().get(), authors(request)).encode())
-                .build();
+    public void triggerHeartbeat() {
+        isHeartbeatAsked.set(true);
+        wake();
+    }
+
+    /** Of the next request, which has not been built yet. */
+    @Override
+    public long getCallId() {
+        return callIds.get();
+    }
+
+    @Override
+    public Comparator<Long> getCallIdComparator() {
+        return Comparator.naturalOrder();
+    }
+
+    /** The time since the follower last got further, be it by a part of an entry or of a snapshot. */
+    public Duration sinceProgress() {
+        return Duration.ofNanos(System.nanoTime() - replicator.movedNanos());
     }
 
     /**
-     * When a stream breaks, Ratis forgets the requests that await a reply, and heartbeats acknowledge nothing. The log's last entry
-     * would then be committed only with the next, and a new leader takes none before its first is committed.
-     *
-     * @param sent the last entry that was sent, while no request awaits a reply
+     * Ratis marks only voters as caught up when it has added them. It would wait for a listener in every later join, and stop
+     * replicating to it when such a join fails.
      */
-    private void resendIfUnacknowledged(long sent) {
-        if (sent > getFollower().getMatchIndex()
-                && sent > getRaftLog().getLastCommittedIndex()
-                && sent == getRaftLog().getNextIndex() - 1) {
-            getFollower().computeNextIndex(next -> Math.min(next, sent));
-        }
-    }
-
-    /** The log is read only while the follower is at an entry of an earlier term, and then once for each such entry. */
-    private synchronized List<Author> authors(AppendEntriesRequestProto request) {
-        boolean isEarlier = request.hasPreviousLog() && request.getPreviousLog().getTerm() < request.getLeaderTerm();
-        long index = isEarlier ? request.getPreviousLog().getIndex() : -1;
-        if (authors.isEmpty() || index != authorsIndex) {
-            Author leader = new Author(request.getLeaderTerm(), group.proposer().toByteString());
-            Author earlier = Author.upTo(getRaftLog(), index);
-            authors = earlier == null ? List.of(leader) : List.of(leader, earlier);
-            authorsIndex = index;
-        }
-        return authors;
+    public void endStaging() {
+        Internals.call(getFollower(), "catchUp");
     }
 
     /**
-     * Ratis never goes back behind what a follower has acknowledged, so one that returns from an older copy of its disk would
-     * never catch up. A single refusal may only have been overtaken by an acknowledgement.
+     * Ratis has no call that cancels a configuration change. It gives up on a learner that has been silent for three election
+     * timeouts, but checks that only after a successful append to it or while the leader is idle. So the appender is stopped,
+     * and the check is triggered. Call it until the change has ended.
      */
-    @Override
-    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-        long match = getFollower().getMatchIndex();
-        boolean hasForgotten = replyNextIndex <= match && refusedAtMatch.getAndSet(match) == match;
-        return hasForgotten && replyNextIndex != requestFirstIndex
-                ? replyNextIndex
-                : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
-    }
-
-    /** Given no previous entry, a follower commits one more than the request carries, although that may be another leader's. */
-    static long safeCommit(AppendEntriesRequestProto request) {
-        return request.hasPreviousLog()
-                ? request.getLeaderCommit()
-                : Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1);
-    }
-
-    @Override
-    public @Nullable TermIndex getPrevious(long nextIndex) {
-        TermIndex snapshot = group.overtaken().in(getRaftLog());
-        return snapshot != null && snapshot.getIndex() == nextIndex - 1 ? snapshot : super.getPrevious(nextIndex);
-    }
-
-    @Override
-    public @Nullable SnapshotInfo shouldInstallSnapshot() {
-        TermIndex snapshot = group.overtaken().in(getRaftLog());
-        return snapshot != null && getFollower().getNextIndex() <= snapshot.getIndex()
-                ? getServer().getStateMachine().getLatestSnapshot()
-                : super.shouldInstallSnapshot();
-    }
-
-    @Override
-    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String requestId, SnapshotInfo snapshot) {
-        sendsSnapshot = true;
-        Iterable<InstallSnapshotRequestProto> requests = group.transfers()
-                .noting(getFollower(), buffers.holding(super.newInstallSnapshotRequests(requestId, snapshot)));
-        return () -> stamped(requests.iterator());
-    }
-
-    private Iterator<InstallSnapshotRequestProto> stamped(Iterator<InstallSnapshotRequestProto> requests) {
-        return new Iterator<>() {
-            private long sent;
-
-            @Override
-            public boolean hasNext() {
-                return requests.hasNext();
-            }
-
-            @Override
-            public InstallSnapshotRequestProto next() {
-                // A transfer that starts over makes progress only once it gets further than before.
-                chunks.accumulateAndGet(++sent, Math::max);
-                return Envelopes.stamped(
-                        requests.next(), identity, getFollower().getPeer());
-            }
-        };
+    public void abortJoin() {
+        stopAsync();
+        getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
 }

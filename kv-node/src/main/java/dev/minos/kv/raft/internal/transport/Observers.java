@@ -4,12 +4,11 @@ import dev.minos.kv.internal.cluster.ClusterCheck;
 import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.FormatGate;
+import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.internal.read.ReadIndex;
 import dev.minos.kv.raft.internal.storage.Backlog;
-import dev.minos.kv.raft.internal.storage.OvertakenEntries;
 import dev.minos.kv.raft.internal.storage.Transfers;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,8 +23,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** What Ratis' transport and the Raft groups of one server know of each other. Any thread. */
@@ -33,13 +30,17 @@ public final class Observers {
     private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
     private final ClusterIdentity identity;
     private final FormatGate gate;
-    private final Abstention abstention = new Abstention(new AtomicBoolean());
+    private final Ending ending;
+    private final AtomicBoolean isStopping = new AtomicBoolean();
+    private final AtomicLong receipts = new AtomicLong();
     private final RaftGroupId first;
     private volatile @Nullable RaftServer server;
+    private volatile @Nullable Connections connections;
     private volatile Consumer<ClusterCheck.ForeignCall> foreign = call -> {};
 
     /** @param first group 0, whose log holds the identity */
-    public Observers(ClusterIdentity identity, RaftGroupId first) {
+    public Observers(ClusterIdentity identity, RaftGroupId first, Ending ending) {
+        this.ending = ending;
         this.first = first;
         this.identity = identity;
         this.gate = new FormatGate(identity);
@@ -53,8 +54,21 @@ public final class Observers {
         return first.equals(id);
     }
 
-    public Abstention abstention() {
-        return abstention;
+    public Ending ending() {
+        return ending;
+    }
+
+    public AtomicBoolean isStopping() {
+        return isStopping;
+    }
+
+    /** Grows while large requests arrive. */
+    public AtomicLong receipts() {
+        return receipts;
+    }
+
+    public Connections connections() {
+        return Objects.requireNonNull(connections, "made before it is asked");
     }
 
     public FormatGate gate() {
@@ -90,7 +104,6 @@ public final class Observers {
      *
      * @param reads is told of replies
      * @param transfers is told of snapshots that are sent
-     * @param overtaken is told of snapshots that were received
      * @param turn see {@link SerializingInterceptor}
      * @param silentTerm in which this leader sends no more entries or heartbeats, so that the others replace it
      * @param proposer proposes this process' commands: see {@link Author}
@@ -99,7 +112,6 @@ public final class Observers {
     public record Group(
             ReadIndex reads,
             Transfers transfers,
-            OvertakenEntries overtaken,
             Lock turn,
             Appenders joining,
             Strain strain,
@@ -112,7 +124,6 @@ public final class Observers {
             this(
                     new ReadIndex(),
                     new Transfers(),
-                    new OvertakenEntries(),
                     new ReentrantLock(),
                     new Appenders(),
                     new Strain(),
@@ -129,52 +140,22 @@ public final class Observers {
     }
 
     /** Ratis makes its transport before anything else knows of the server. */
-    public void server(RaftServer made) {
+    public void server(RaftServer made, Connections toPeers) {
+        connections = toPeers;
         server = made;
-    }
-
-    /** @throws IllegalStateException when this server does not take part in the group */
-    public RaftLog log(RaftGroupId id) {
-        return division(id).getRaftLog();
     }
 
     public RaftPeerId self() {
         return Objects.requireNonNull(server, "made before it is asked").getId();
     }
 
-    /** Where a group keeps the pieces of a snapshot that is being sent to this server. */
-    public Path temporary(RaftGroupId id) {
-        return division(id).getRaftStorage().getStorageDir().getTmpDir().toPath();
-    }
-
-    /** Whether a group has received a snapshot and not loaded it yet. False if this server does not take part in it. */
-    public boolean isLoadingSnapshot(RaftGroupId id) {
-        try {
-            LifeCycle.State state = division(id).getStateMachine().getLifeCycleState();
-            return state == LifeCycle.State.PAUSED || state == LifeCycle.State.STARTING;
-        } catch (IllegalStateException e) {
-            return false;
-        }
-    }
-
     /** False if this server does not take part in the group. */
     boolean isBacklogFull(RaftGroupId id) {
         try {
-            long committed = log(id).getLastCommittedIndex();
+            long committed = division(id).getRaftLog().getLastCommittedIndex();
             return of(id).backlog().isFull(division(id).getInfo().getLastAppliedIndex(), committed);
         } catch (IllegalStateException e) {
             return false;
-        }
-    }
-
-    /** The request of a leader that is known to be deposed does not count. */
-    void heardLeader(RaftGroupId id, long term) {
-        try {
-            if (term >= division(id).getInfo().getCurrentTerm()) {
-                of(id).heardNanos().set(System.nanoTime());
-            }
-        } catch (IllegalStateException e) {
-            // This server does not take part in the group, so Ratis refuses the request.
         }
     }
 

@@ -3,6 +3,7 @@ package dev.minos.kv.raft.internal.transport;
 import dev.minos.kv.internal.cluster.Envelopes;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -30,7 +31,8 @@ public record SerializingInterceptor(Function<RaftGroupId, Lock> turns) implemen
 
             @Override
             public void onMessage(Q message) {
-                RaftRpcRequestProto request = request(message);
+                // The last chunk of a snapshot takes the turn itself, once the files are verified.
+                RaftRpcRequestProto request = message instanceof InstallSnapshotRequestProto ? null : request(message);
                 turn = request == null ? null : turns.apply(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
                 inTurn(() -> super.onMessage(message));
             }

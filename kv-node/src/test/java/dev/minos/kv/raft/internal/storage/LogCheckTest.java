@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -100,6 +101,47 @@ final class LogCheckTest {
     private String refused(byte[] bytes) {
         return String.valueOf(
                 assertThrows(IOException.class, () -> check(bytes)).getMessage());
+    }
+
+    @Test
+    void aLogThatDisagreesWithTheSnapshotIsDeleted() throws IOException {
+        Files.write(group.resolve("applied"), new byte[16]);
+        Path snapshot = Files.createDirectories(group.resolve("sm/snapshot.1_3"));
+        check(log);
+        assertTrue(Files.exists(open));
+
+        Files.move(snapshot, snapshot.resolveSibling("snapshot.2_3"));
+        check(log);
+        assertFalse(Files.exists(open));
+    }
+
+    @Test
+    void entriesThatWentOnAfterSuchASnapshotStay() throws IOException {
+        Files.createDirectories(group.resolve("sm/snapshot.2_" + LAST));
+        Path overtaken = Files.write(group.resolve("current/log_0-" + LAST), log);
+        Path later = Files.writeString(group.resolve("current/log_inprogress_" + (LAST + 1)), "RaftLog1");
+        Files.write(later, record(MEMBERS.toBuilder().setTerm(2).build()), StandardOpenOption.APPEND);
+
+        LogCheck.run(group);
+
+        assertFalse(Files.exists(overtaken));
+        assertTrue(Files.exists(later));
+    }
+
+    @Test
+    void theMembersOfAReceivedSnapshotReplaceOnlyOlderOnes() throws IOException {
+        Path snapshots = Files.createDirectories(group.resolve("sm"));
+        LogEntryProto.Builder received = MEMBERS.toBuilder();
+        received.getConfigurationEntryBuilder().addPeersBuilder().setAddress("127.0.0.1:1");
+
+        for (long offset : new long[] {-1, 1}) {
+            MembersCopy.addToSnapshots(
+                    snapshots, received.setIndex(MEMBERS.getIndex() + offset).build());
+            check(log);
+            assertEquals(
+                    offset < 0 ? MEMBERS : received.build(),
+                    LogEntryProto.parseFrom(Files.readAllBytes(group.resolve("current/raft-meta.conf"))));
+        }
     }
 
     @Test

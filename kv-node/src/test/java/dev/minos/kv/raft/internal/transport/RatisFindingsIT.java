@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.raft.PlainCounter;
 import dev.minos.kv.raft.PlainRatis;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
@@ -17,10 +18,14 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -34,6 +39,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
@@ -165,15 +171,105 @@ final class RatisFindingsIT {
             Await.until("the entry to be flushed", () -> follower.getRaftLog().getFlushIndex() == 0);
 
             AppendEntriesRequestProto.Builder heartbeat = append(2, 0);
-            server.appendEntries(heartbeat
-                    .setLeaderCommit(isGuarded ? NodeAppender.safeCommit(heartbeat.build()) : 0)
-                    .build());
+            server.appendEntries(heartbeat.setLeaderCommit(isGuarded ? -1 : 0).build());
 
             AppendEntriesRequestProto own =
                     append(2, 0).addEntries(firstEntry(2)).build();
             assertEquals(repair, server.appendEntries(own).getResult());
             assertEquals(term, follower.getRaftLog().getTermIndex(0).getTerm());
         }
+    }
+
+    @Test
+    void aRepeatedEntryUndoesALaterChangeOfMembers() throws Exception {
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            Division follower = ratis.follower("b");
+            AppendEntriesRequestProto.Builder first = append(1, -1).addEntries(firstEntry(1));
+            follower.getRaftServer()
+                    .appendEntries(
+                            first.clone().addEntries(members(1, "a", "b", "c")).build());
+            assertEquals(3, members(follower, RaftPeerRole.FOLLOWER).size());
+
+            follower.getRaftServer().appendEntries(first.build());
+
+            assertEquals(2, follower.getRaftLog().getNextIndex());
+            assertEquals(2, members(follower, RaftPeerRole.FOLLOWER).size());
+        }
+    }
+
+    @Test
+    void aRejectedChunkSetsTheMembers() throws Exception {
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            Division follower = ratis.follower("b");
+            follower.getRaftServer().appendEntries(append(2, -1).build());
+            InstallSnapshotRequestProto late = InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(append(1, -1).getServerRequest())
+                    .setLeaderTerm(1)
+                    .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.getDefaultInstance())
+                    .setLastRaftConfigurationLogEntryProto(members(0, "a", "b", "c"))
+                    .build();
+
+            assertEquals(
+                    InstallSnapshotResult.NOT_LEADER,
+                    follower.getRaftServer().installSnapshot(late).getResult());
+            assertEquals(3, members(follower, RaftPeerRole.FOLLOWER).size());
+        }
+    }
+
+    @Test
+    void theFlushIndexCountsEntriesThatHaveBeenReplaced() throws Exception {
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            Division follower = ratis.follower("b");
+            RaftServer server = follower.getRaftServer();
+            server.appendEntries(append(1, -1).addEntries(firstEntry(1)).build());
+            ((PlainCounter) follower.getStateMachine()).stallSyncsUntil(disk);
+            try {
+                server.appendEntriesAsync(append(1, -1)
+                        .addEntries(firstEntry(1))
+                        .addEntries(members(1, "a", "b"))
+                        .build());
+                AppendEntriesRequestProto replacing =
+                        append(2, -1).addEntries(firstEntry(2)).build();
+                server.appendEntriesAsync(replacing);
+
+                assertEquals(
+                        AppendResult.SUCCESS, server.appendEntries(replacing).getResult());
+                assertEquals(2, follower.getRaftLog().getTermIndex(0).getTerm());
+                assertEquals(0, follower.getRaftLog().getFlushIndex());
+            } finally {
+                disk.complete(null);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, true", "c, false"})
+    void onlyAKnownCandidateGetsAVote(String candidate, boolean isGranted) throws Exception {
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+                    .setServerRequest(
+                            append(1, -1).getServerRequestBuilder().setRequestorId(ByteString.copyFromUtf8(candidate)))
+                    .setCandidateTerm(2)
+                    .setCandidateLastEntry(TermIndex.valueOf(1, 5).toProto())
+                    .build();
+
+            RaftServer voter = ratis.follower("b").getRaftServer();
+
+            assertEquals(isGranted, voter.requestVote(request).getServerReply().getSuccess());
+        }
+    }
+
+    private static LogEntryProto members(long index, String... ids) {
+        RaftConfigurationProto.Builder members = RaftConfigurationProto.newBuilder();
+        for (String id : ids) {
+            members.addPeersBuilder().setId(ByteString.copyFromUtf8(id)).setAddress("127.0.0.1:1");
+        }
+        return LogEntryProto.newBuilder()
+                .setTerm(1)
+                .setIndex(index)
+                .setConfigurationEntry(members)
+                .build();
     }
 
     private static AppendEntriesRequestProto.Builder append(long term, long commit) {
