@@ -120,7 +120,7 @@ final class DiskUseIT {
     }
 
     /** Counts a file once, however many hard links it has. */
-    private static long size(File file, String prefix, Set<Object> counted) throws IOException {
+    static long size(File file, String prefix, Set<Object> counted) throws IOException {
         File[] children = file.listFiles();
         if (children != null) {
             long sum = 0;

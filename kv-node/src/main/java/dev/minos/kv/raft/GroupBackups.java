@@ -20,17 +20,20 @@ import org.apache.ratis.util.FileUtils;
 
 /** A snapshot of each group's store, for a backup; and its restoration into Ratis' directories. One thread. */
 public final class GroupBackups implements AutoCloseable {
+    private final List<KvGroup> groups;
     private final List<Path> frozen = new ArrayList<>();
     private final Instant created = Instant.now();
 
-    private GroupBackups() {}
+    private GroupBackups(List<KvGroup> groups) {
+        this.groups = groups;
+    }
 
     /**
      * Hard-links each store into its group's temporary directory, which a node empties when it starts. A slow client then
      * holds disk space, but no lock and no memory.
      */
     public static GroupBackups freeze(RaftNode raft) throws IOException {
-        GroupBackups backups = new GroupBackups();
+        GroupBackups backups = new GroupBackups(raft.groups());
         try {
             for (KvGroup group : raft.groups()) {
                 Path temporary = group.division()
@@ -59,8 +62,13 @@ public final class GroupBackups implements AutoCloseable {
     }
 
     private void write(BackupWriter backup) throws IOException {
-        for (Path directory : frozen) {
-            StoreDump.write(directory, backup);
+        for (KvGroup group : groups) {
+            try {
+                StoreDump.write(frozen.get(group.number()), backup);
+            } catch (IOException e) {
+                group.stopIfDamaged(e);
+                throw e;
+            }
         }
         backup.finish();
     }

@@ -248,6 +248,11 @@ public final class KvGroup {
         return machine.read(reader);
     }
 
+    /** Stops the node if a failure outside of {@link #read} shows damage in the files of this group's store. */
+    public void stopIfDamaged(Throwable failure) {
+        machine.stopIfDamaged(failure);
+    }
+
     /** Completes when this node has applied the log up to an index. */
     public CompletableFuture<Void> awaitApplied(long index) {
         return machine.awaitApplied(index);

@@ -16,6 +16,8 @@ import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
 import dev.minos.kv.raft.internal.task.FirstElectionBackoff;
 import dev.minos.kv.raft.internal.task.IdentityAgreement;
+import dev.minos.kv.raft.internal.task.Reclaimer;
+import dev.minos.kv.raft.internal.task.Scrubber;
 import dev.minos.kv.raft.internal.task.Watchdog;
 import dev.minos.kv.raft.internal.transport.DiskCheck;
 import dev.minos.kv.raft.internal.transport.Observers;
@@ -127,8 +129,7 @@ public final class RaftNode implements AutoCloseable {
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         for (int i = 0; i < keys.number(); i++) {
             RaftGroupId id = keys.id(i);
-            machines.put(
-                    id, new KvStateMachine(settings, memory, observers.of(id), ending::broken, () -> disk.elected(id)));
+            machines.put(id, new KvStateMachine(settings, memory, observers.of(id), ending, () -> disk.elected(id)));
         }
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);
         RaftServer server = server(
@@ -269,6 +270,8 @@ public final class RaftNode implements AutoCloseable {
                 new Watchdog(server, this.groups, settings.electionMax(), ending),
                 new FastFailover(server, this.groups, id -> observers.of(id).turn(), settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
+                new Scrubber(this.groups),
+                new Reclaimer(this.groups),
                 new Balancer(this.groups));
         chores.forEach(Chore::start);
         groups.forEach(KvGroup::start);

@@ -6,6 +6,7 @@ import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.store.internal.ChangedKeys;
 import dev.minos.kv.store.internal.Commands;
 import dev.minos.kv.store.internal.Costs;
+import dev.minos.kv.store.internal.DiskFullException;
 import dev.minos.kv.store.internal.EventLog;
 import dev.minos.kv.store.internal.Garbage;
 import dev.minos.kv.store.internal.Heads;
@@ -26,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
@@ -76,6 +78,7 @@ public final class Store implements AutoCloseable {
     private final Lock applying = new ReentrantLock(true);
 
     private Position applied;
+    private volatile Usage usage;
 
     private Store(Options options, RocksDB db, StoreLimits limits) throws RocksDBException {
         this.options = options;
@@ -99,6 +102,7 @@ public final class Store implements AutoCloseable {
         this.locks = new Locks(db, keys, leases, quota);
         this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts, locks);
         this.garbage = new Garbage(db, task -> Daemons.start("minos-compaction", task));
+        this.usage = new Usage(stateBytes(), 0);
     }
 
     /** Opens the store in a directory, which is created if it is missing. */
@@ -356,6 +360,8 @@ public final class Store implements AutoCloseable {
         }
         try (WriteBatch batch = new WriteBatch()) {
             Result result = write(position, command, batch);
+            long state = stateBytes();
+            usage = new Usage(state, usage.garbageBytes() + usage.stateBytes() + batch.getDataSize() - state);
             if (quota.limit() > 0) {
                 // This can wait for a compaction, so it must not hold the lock, which some reads need.
                 garbage.written(
@@ -380,6 +386,65 @@ public final class Store implements AutoCloseable {
         } finally {
             applying.unlock();
         }
+    }
+
+    private long stateBytes() {
+        return quota.counted() + events.bytes() + receipts.bytes();
+    }
+
+    /** Any thread, also after {@link #close}. */
+    public Usage usage() {
+        return usage;
+    }
+
+    /**
+     * Rewrites all tables without their garbage, on a thread of its own. Yields false, and does nothing, if the output
+     * might fill the disk, because RocksDB would then reject every write.
+     */
+    public CompletableFuture<Boolean> compact() {
+        try {
+            StoreDump.requireRoom(db, Math.min(garbage.tableBytes(), 2 * usage.stateBytes()));
+            return garbage.collect().thenApply(bytes -> true);
+        } catch (DiskFullException e) {
+            return CompletableFuture.completedFuture(false);
+        } catch (IOException | RocksDBException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /**
+     * The table files, of which a compaction may delete any at any time.
+     *
+     * @throws StoreException with the error of one of RocksDB's own flushes or compactions
+     */
+    public List<Path> tables() {
+        try (WriteBatch nothing = new WriteBatch()) {
+            if (db.getLongProperty("rocksdb.background-errors") > 0) {
+                // RocksDB tells the error only to a writer.
+                db.write(withoutLog, nothing);
+            }
+        } catch (RocksDBException e) {
+            throw new StoreException("a flush or compaction failed", e);
+        }
+        return db.getLiveFilesMetaData().stream()
+                .map(table -> Path.of(table.path(), table.fileName()))
+                .toList();
+    }
+
+    /** Verifies the checksums of one of the {@link #tables}, and returns its size; 0 if it is one no longer. */
+    public long verify(Path table) {
+        try {
+            // A store that has replaced another may still be writing a file of this name.
+            if (tables().contains(table)) {
+                StoreCheck.verifyTable(table);
+                return Files.size(table);
+            }
+        } catch (IOException e) {
+            if (tables().contains(table)) {
+                throw new StoreException("verifying a table failed", e);
+            }
+        }
+        return 0;
     }
 
     /** For {@link StoreDump}. */

@@ -62,7 +62,7 @@ public final class StoreCheck {
     }
 
     /** RocksDB's verification skips the partitions of the filter. Opening reads them, given a filter and a cache. */
-    private static void verifyTable(Path table) throws IOException {
+    static void verifyTable(Path table) throws IOException {
         try (BloomFilter filter = new BloomFilter();
                 LRUCache cache = new LRUCache(CACHE_BYTES, 0);
                 Options options = new Options()

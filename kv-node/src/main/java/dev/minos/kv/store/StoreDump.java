@@ -52,8 +52,13 @@ public final class StoreDump {
 
     /** A checkpoint flushes the write buffers. If that fails, RocksDB rejects every write, and the node must stop. */
     static void requireRoomForCheckpoint(RocksDB db) throws IOException {
+        requireRoom(db, 0);
+    }
+
+    /** The same, and for this many bytes besides. */
+    static void requireRoom(RocksDB db, long bytes) throws IOException {
         try {
-            long needed = db.getLongProperty("rocksdb.cur-size-all-mem-tables") + CHECKPOINT_BYTES;
+            long needed = bytes + db.getLongProperty("rocksdb.cur-size-all-mem-tables") + CHECKPOINT_BYTES;
             long free = Path.of(db.getName()).toFile().getUsableSpace();
             if (free < needed) {
                 throw new DiskFullException(free, needed);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Bounds the old versions in a store's tables, for which RocksDB has only targets. Once the tables exceed the state by a
  * quarter, a full compaction begins, and while they exceed it by half, each further MiB waits a limited time for it.
- * The applying thread alone may call it, except for {@link #waitedNanos}.
+ * The applying thread alone may call it, except for {@link #waitedNanos} and {@link #collect}.
  */
 public final class Garbage implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Garbage.class);
@@ -30,7 +30,7 @@ public final class Garbage implements AutoCloseable {
     private final CompactRangeOptions options = new CompactRangeOptions()
             .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
     /** Yields the size that it left, which includes the indexes and sessions that no counter covers. */
-    private CompletableFuture<Long> compaction;
+    private volatile CompletableFuture<Long> compaction;
 
     private final AtomicLong waitedNanos = new AtomicLong();
     private long nextWarningNanos = System.nanoTime();
@@ -50,18 +50,25 @@ public final class Garbage implements AutoCloseable {
             return;
         }
         untilCheckBytes = CHECK_BYTES;
-        boolean isIdle = compaction.isDone();
+        CompletableFuture<Long> last = compaction;
+        boolean isIdle = last.isDone();
         if (isIdle) {
-            compactedBytes = compaction.join();
+            compactedBytes = last.join();
         }
         long state = Math.max(compactedBytes, Math.max(allowedBytes, LEAST_STATE_BYTES));
         long excess = tableBytes() - state;
         if (excess > state / 4 && isIdle) {
-            compaction = CompletableFuture.supplyAsync(this::compact, executor);
+            collect();
         }
         if (excess > state / 2) {
             awaitRoom(state + state / 2);
         }
+    }
+
+    /** Starts a full compaction, after the one that may be running. Any thread, but not during {@link #close}. */
+    public synchronized CompletableFuture<Long> collect() {
+        compaction = compaction.thenApplyAsync(before -> compact(), executor);
+        return compaction;
     }
 
     /** A committed entry cannot be refused, and a long wait would stall the node, so the write goes on at the time limit. */
@@ -82,7 +89,7 @@ public final class Garbage implements AutoCloseable {
         return waitedNanos.get();
     }
 
-    private long tableBytes() throws RocksDBException {
+    public long tableBytes() throws RocksDBException {
         return db.getLongProperty("rocksdb.live-sst-files-size");
     }
 
@@ -97,7 +104,7 @@ public final class Garbage implements AutoCloseable {
             db.compactRange(db.getDefaultColumnFamily(), null, null, options);
             return lowestLevelBytes();
         } catch (RocksDBException e) {
-            throw new StoreException("compacting the store failed: " + e.getMessage(), e);
+            throw new StoreException("compacting the store failed", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.kv.raft.internal.group;
 
+import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.raft.internal.read.AppliedIndex;
@@ -87,16 +88,12 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
 
     /**
      * @param transport what it knows of the same group
-     * @param fatal told in one sentence when this replica can not go on
+     * @param ending told in one sentence when this replica can not go on
      * @param elected runs when this member becomes the leader, before it serves
      */
     public KvStateMachine(
-            RaftSettings settings,
-            StoreMemory memory,
-            Observers.Group transport,
-            Consumer<String> fatal,
-            Runnable elected) {
-        this.store = new LiveStore(settings.storeLimits(), memory);
+            RaftSettings settings, StoreMemory memory, Observers.Group transport, Ending ending, Runnable elected) {
+        this.store = new LiveStore(settings.storeLimits(), memory, ending::wrong);
         this.interference = settings.interference();
         this.checkpoints =
                 new Checkpoints(snapshots, store, transport.transfers(), settings.snapshotEvery(), settings.groups());
@@ -105,7 +102,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         this.backlog = transport.backlog();
         this.proposer = transport.proposer();
         this.committed = transport.applied();
-        this.fatal = fatal;
+        this.fatal = ending::broken;
         this.elected = elected;
     }
 
@@ -285,7 +282,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private Result apply(Position position, LogEntryProto entry) {
         try {
             byte[] command = entry.getStateMachineLogEntry().getLogData().toByteArray();
-            return store.current().apply(position, CommandCodec.decode(command));
+            return store.apply(position, CommandCodec.decode(command));
         } catch (IOException e) {
             fatal.accept("log entry " + position.index() + " cannot be applied: " + e.getMessage());
             throw new UncheckedIOException(e);
@@ -413,6 +410,10 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     @Override
     public <T> @Nullable T read(Function<Store, @Nullable T> reader) {
         return store.read(reader);
+    }
+
+    public void stopIfDamaged(Throwable failure) {
+        store.stopIfDamaged(failure);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.minos.kv.store.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.slf4j.Logger;
@@ -114,7 +115,7 @@ public final class Checkpoints {
 
     /** Takes one of everything that has been applied, whatever else is under way. */
     public void take(Position position) throws IOException {
-        snapshots.take(position, directory -> store.current().checkpoint(position, directory));
+        snapshots.take(position, directory -> store.checkpoint(position, directory));
         log.atInfo().addKeyValue("index", position.index()).log("snapshot taken");
     }
 
@@ -141,5 +142,12 @@ public final class Checkpoints {
      */
     public static CompletableFuture<Long> purge(RaftLog log, long upTo, long mostEntries) {
         return log.purge(Math.min(upTo, log.getNextIndex() - 1 - Math.min(LEAST_ENTRIES, mostEntries)));
+    }
+
+    /** Deletes the files of the log before a snapshot, except for the newest that fit into these bytes. Any thread. */
+    public static void purgeAllBut(long keptBytes, RaftServer.Division division, Position snapshot) throws IOException {
+        Path current = division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        long upTo = LogFiles.in(current).lastIndexBeyond(keptBytes);
+        division.getRaftLog().purge(Math.min(upTo, snapshot.index() - 1));
     }
 }

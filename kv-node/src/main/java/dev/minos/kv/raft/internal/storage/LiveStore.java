@@ -2,8 +2,12 @@ package dev.minos.kv.raft.internal.storage;
 
 import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.raft.GroupClosedException;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.DamagedStoreException;
 import dev.minos.kv.store.Position;
+import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
+import dev.minos.kv.store.StoreCheck;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
@@ -12,9 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * The store that a group works with, which may be replaced by a snapshot while it is being read. Readers hold a lock
  * as long as they touch RocksDB, whose native code does not survive being closed under a reader. The thread that
  * applies also opens, replaces and closes.
+ *
+ * <p>Every failure of the store passes {@link #stopIfDamaged} on its way to the caller.
  */
 public final class LiveStore {
     private static final Logger log = LoggerFactory.getLogger(LiveStore.class);
@@ -30,9 +38,13 @@ public final class LiveStore {
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private final StoreLimits limits;
     private final StoreMemory memory;
+    private final Consumer<String> wrong;
+    private volatile @Nullable Path home;
     private @Nullable Store store;
 
-    public LiveStore(StoreLimits limits, StoreMemory memory) {
+    /** @param wrong stops the node for good, with a reason */
+    public LiveStore(StoreLimits limits, StoreMemory memory, Consumer<String> wrong) {
+        this.wrong = wrong;
         this.limits = limits;
         this.memory = memory;
     }
@@ -42,12 +54,38 @@ public final class LiveStore {
      * anew from the snapshot. Either way the log has all that is missing.
      */
     void open(Path directory, @Nullable Path snapshot, Position snapshotPosition) throws IOException {
-        Store opened = openExisting(directory, snapshotPosition);
-        if (opened == null) {
-            restore(directory, snapshot);
-            opened = whole(directory, snapshotPosition);
+        home = directory;
+        Store existing = openExisting(directory, snapshotPosition);
+        swap(existing != null ? existing : watching(() -> rebuild(directory, snapshot, snapshotPosition)));
+    }
+
+    /** Stops the node if a failure shows damage in the files of this store or of its snapshots. Any thread. */
+    public void stopIfDamaged(Throwable failure) {
+        String damage = DamagedStoreException.describe(failure);
+        if (damage != null) {
+            wrong.accept("the store in " + home + " cannot be used: " + damage + LogCheck.ADVICE);
         }
-        swap(opened);
+    }
+
+    private <T, E extends Exception> T watching(CheckedSupplier<T, E> access) throws E {
+        try {
+            return access.get();
+        } catch (Exception e) {
+            stopIfDamaged(e);
+            throw e;
+        }
+    }
+
+    /** For the applying thread alone. */
+    public Result apply(Position position, Command command) {
+        return watching(() -> current().apply(position, command));
+    }
+
+    void checkpoint(Position position, Path directory) throws IOException {
+        watching(() -> {
+            current().checkpoint(position, directory);
+            return directory;
+        });
     }
 
     /**
@@ -61,7 +99,7 @@ public final class LiveStore {
             close();
             FileUtils.deleteFully(directory);
             Files.move(copy, directory);
-            store = whole(directory, snapshotPosition);
+            store = watching(() -> whole(directory, snapshotPosition));
         } finally {
             lock.writeLock().unlock();
         }
@@ -73,7 +111,7 @@ public final class LiveStore {
         long end = opened.applied().index();
         if (end < promised.index()) {
             opened.close();
-            throw new IOException("the snapshot at " + promised + " is damaged: it ends at index " + end);
+            throw new DamagedStoreException("the snapshot at " + promised + " is damaged: it ends at index " + end);
         }
         return opened;
     }
@@ -82,6 +120,9 @@ public final class LiveStore {
         lock.readLock().lock();
         try {
             return reader.apply(current());
+        } catch (RuntimeException e) {
+            stopIfDamaged(e);
+            throw e;
         } finally {
             lock.readLock().unlock();
         }
@@ -133,11 +174,15 @@ public final class LiveStore {
         return null;
     }
 
-    private static void restore(Path directory, @Nullable Path snapshot) throws IOException {
+    private Store rebuild(Path directory, @Nullable Path snapshot, Position snapshotPosition) throws IOException {
+        if (snapshot != null) {
+            StoreCheck.verify(snapshot);
+        }
         FileUtils.deleteFully(directory);
         if (snapshot != null) {
             Files.move(copy(directory, snapshot), directory);
         }
+        return whole(directory, snapshotPosition);
     }
 
     /** A copy beside the store's directory; it gets its name when it is complete, so a crash leaves no half of a store. */

@@ -47,6 +47,19 @@ record LogFiles(List<Segment> segments) {
                         : new Segment(file, Long.parseLong(name.group(3)), Long.MAX_VALUE));
     }
 
+    /** The last index of the newest closed file that does not fit into these bytes with the newer ones; or -1. */
+    long lastIndexBeyond(long bytes) {
+        long left = bytes;
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            Segment segment = segments.get(i);
+            left -= segment.isOpen() ? 0 : segment.file().toFile().length();
+            if (left < 0) {
+                return segment.last();
+            }
+        }
+        return -1;
+    }
+
     /**
      * Deletes whole files that nobody needs any more, so that Ratis does not read them. It also closes gaps: Ratis drops
      * the newest of several files first, and refuses the log of a node that was killed meanwhile. What lies before a gap

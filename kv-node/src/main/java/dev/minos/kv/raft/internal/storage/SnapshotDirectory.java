@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
     private @Nullable Path directory;
     private volatile @Nullable SnapshotInfo latest;
+    private final AtomicBoolean keepsOnlyTheNext = new AtomicBoolean();
 
     /** Makes the files of a snapshot in a directory that does not exist yet. */
     interface Writer {
@@ -165,20 +167,34 @@ public final class SnapshotDirectory implements StateMachineStorage {
         return "snapshot." + position.term() + "_" + position.index();
     }
 
+    /** The snapshots hold tables that the store has replaced, so the next one that is begun replaces both. Any thread. */
+    public void keepOnlyTheNext() {
+        keepsOnlyTheNext.set(true);
+    }
+
+    /** Whether {@link #keepOnlyTheNext} has not had its effect yet. */
+    public boolean awaitsTheNext() {
+        return keepsOnlyTheNext.get();
+    }
+
     /** Two are kept: while a new one is taken the last may be on its way to another member. */
     void take(Position position, Writer writer) throws IOException {
         Path home = Objects.requireNonNull(directory, "initialised before use");
         Path unfinished = home.resolve("unfinished");
         FileUtils.deleteFully(unfinished);
+        boolean isAlone = keepsOnlyTheNext.get();
         writer.writeTo(unfinished);
         Path finished = home.resolve(nameOf(position));
         Files.move(unfinished, finished);
         DurableFiles.sync(home);
         latest = info(finished);
         List<Path> snapshots = snapshots();
-        for (Path old : snapshots.subList(0, Math.max(0, snapshots.size() - KEPT))) {
+        for (Path old : snapshots.subList(0, Math.max(0, snapshots.size() - (isAlone ? 1 : KEPT)))) {
             // Half a snapshot under its name would look damaged.
             FileUtils.deleteFully(Files.move(old, unfinished));
+        }
+        if (isAlone) {
+            keepsOnlyTheNext.set(false);
         }
     }
 

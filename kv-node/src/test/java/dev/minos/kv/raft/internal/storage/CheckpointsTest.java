@@ -20,6 +20,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +53,7 @@ final class CheckpointsTest {
         if (store != null) {
             store.close();
         }
-        store = new LiveStore(StoreLimits.DEFAULT, memory);
+        store = new LiveStore(StoreLimits.DEFAULT, memory, Assertions::fail);
         checkpoints = new Checkpoints(new SnapshotDirectory(), store, new Transfers(), ENTRIES, 1);
         RaftStorage storage = RaftStorage.newBuilder()
                 .setDirectory(group.toFile())
