@@ -35,10 +35,10 @@ final class StoreCheckTest {
                         .mapToObj(i -> Change.put(("key" + i).getBytes(UTF_8), ("value" + i).getBytes(UTF_8)))
                         .toList();
                 store.apply(new Position(1, index), new Command.Write(puts, List.of(), null));
-                snapshot = directory.resolve("snapshot" + index);
-                store.checkpoint(new Position(1, index), snapshot);
+                store.checkpoint(new Position(1, index), directory.resolve("snapshot" + index));
             }
         }
+        snapshot = directory.resolve("snapshot2");
     }
 
     @Test
