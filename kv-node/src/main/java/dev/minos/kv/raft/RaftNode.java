@@ -21,6 +21,8 @@ import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
 import dev.minos.kv.raft.internal.task.FirstElectionBackoff;
 import dev.minos.kv.raft.internal.task.IdentityAgreement;
+import dev.minos.kv.raft.internal.task.Reclaimer;
+import dev.minos.kv.raft.internal.task.Scrubber;
 import dev.minos.kv.raft.internal.task.Watchdog;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.StoreMemory;
@@ -132,7 +134,7 @@ public final class RaftNode implements AutoCloseable {
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         for (int i = 0; i < keys.number(); i++) {
             RaftGroupId id = keys.id(i);
-            machines.put(id, new KvStateMachine(settings, memory, observers.of(id), ending::broken));
+            machines.put(id, new KvStateMachine(settings, memory, observers.of(id), ending));
         }
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);
         RaftServer server = server(
@@ -298,6 +300,8 @@ public final class RaftNode implements AutoCloseable {
                         settings.electionMin()),
                 new FastFailover(server, this.groups, observers, settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
+                new Scrubber(this.groups),
+                new Reclaimer(this.groups),
                 new Balancer(this.groups));
         chores.forEach(Chore::start);
         groups.forEach(KvGroup::start);

@@ -56,6 +56,19 @@ record LogFiles(List<Segment> segments) {
                         : new Segment(file, Long.parseLong(name.group(3)), Long.MAX_VALUE));
     }
 
+    /** The last index of the newest closed file that does not fit into these bytes with the newer ones; or -1. */
+    long lastIndexBeyond(long bytes) {
+        long left = bytes;
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            Segment segment = segments.get(i);
+            left -= segment.isOpen() ? 0 : segment.file().toFile().length();
+            if (left < 0) {
+                return segment.last();
+            }
+        }
+        return -1;
+    }
+
     /**
      * Deletes the files of a log that disagrees with a snapshot at its last entry. Builds before 0.8.0 kept such entries when
      * they received a snapshot, and went on after them in a new file. All entries of a file have the same term.
