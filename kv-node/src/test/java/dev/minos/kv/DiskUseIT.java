@@ -56,6 +56,7 @@ final class DiskUseIT {
                         .deadline(Duration.ofSeconds(30))
                         .build()) {
             if (course != Course.ALONE) {
+                cluster.makeLeader("n1");
                 cluster.stop("n3");
             }
             for (int i = 0; i < 160 * MIB / valueBytes; i++) {
