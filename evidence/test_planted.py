@@ -64,7 +64,7 @@ class PlantedTest(unittest.TestCase):
     def test_the_stored_trials_pass_except_for_a_real_bug_of_the_measured_release(self) -> None:
         stored = trials.read(trials.DATA / "search.jsonl")
         self.assertIn("etcd", [each["subject"] for each in stored])
-        # OverlappingSnapshotsIT shows this bug. It is not in WRITTEN_UP, so that it fails any later measurement.
+        # LateMessagesIT shows this bug. It is not in WRITTEN_UP, so that it fails any later measurement.
         [own] = [each for each in stored if (each["part"], each["subject"]) == ("ALARMS", "minos")]
         [finding] = own["found"]
         self.assertEqual("a3d0c24f", own["minos"])

@@ -85,8 +85,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
      * @param transport what it knows of the same group
      * @param ending told in one sentence when this replica can not go on
      */
-    public KvStateMachine(
-            RaftSettings settings, StoreMemory memory, Observers.Group transport, Ending ending) {
+    public KvStateMachine(RaftSettings settings, StoreMemory memory, Observers.Group transport, Ending ending) {
         this.store = new LiveStore(settings.storeLimits(), memory, ending::wrong);
         this.interference = settings.interference();
         this.checkpoints =
