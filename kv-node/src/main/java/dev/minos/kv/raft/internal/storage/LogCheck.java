@@ -65,7 +65,6 @@ public final class LogCheck {
             throw missingMembers(current);
         }
         MembersCopy.takeFromSnapshots(group.resolve("sm"), current);
-        LogFiles.in(current).dropOvertaken(SnapshotDirectory.newest(group.resolve("sm")));
         List<LogFiles.Segment> files = LogFiles.in(current).segments();
         for (LogFiles.Segment file : files) {
             look(file);
@@ -93,10 +92,16 @@ public final class LogCheck {
             return "the Raft log in " + group + " ended at index " + lastIndex
                     + ", before the snapshot that goes up to " + snapshot + ": it is not needed any more";
         }
+        if (torn != null) {
+            torn.cutTornRecord();
+        }
+        if (new LogFiles(files).dropOvertaken(SnapshotDirectory.newest(group.resolve("sm")))) {
+            return "the Raft log in " + group + " had entries that the snapshot up to " + snapshot
+                    + " has replaced: they are deleted";
+        }
         if (torn == null) {
             return null;
         }
-        torn.cutTornRecord();
         return "the Raft log in " + group + " ended in a half-written record behind index " + torn.lastIndex()
                 + ": it was never acknowledged, and is cut off";
     }

@@ -72,8 +72,10 @@ record LogFiles(List<Segment> segments) {
     /**
      * Deletes the files of a log that disagrees with a snapshot at its last entry. Builds before 0.8.0 kept such entries when
      * they received a snapshot, and went on after them in a new file. All entries of a file have the same term.
+     *
+     * @return whether it deleted any
      */
-    void dropOvertaken(TermIndex snapshot) throws IOException {
+    boolean dropOvertaken(TermIndex snapshot) throws IOException {
         List<Segment> before = segments.stream()
                 .filter(segment -> segment.first() <= snapshot.getIndex())
                 .toList();
@@ -81,7 +83,7 @@ record LogFiles(List<Segment> segments) {
         if (at == null
                 || at.last() < snapshot.getIndex()
                 || term(at).orElse(snapshot.getTerm()) == snapshot.getTerm()) {
-            return;
+            return false;
         }
         List<Segment> after = segments.subList(before.size(), segments.size());
         boolean goesOn = at.last() == snapshot.getIndex()
@@ -91,6 +93,7 @@ record LogFiles(List<Segment> segments) {
         for (Segment segment : goesOn ? before : Lists.reverse(segments)) {
             Files.delete(segment.file());
         }
+        return true;
     }
 
     /** Of the file's first record, in the format of {@link OpenSegment}; empty unless that is whole and sound. */

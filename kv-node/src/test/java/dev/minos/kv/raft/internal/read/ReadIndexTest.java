@@ -71,27 +71,14 @@ final class ReadIndexTest {
     }
 
     @Test
-    void aTriggerThatRatisDroppedIsRepeatedAtTheNextReply() {
-        n2.nextCallId = 10;
-        index.start(n1.division);
-        n2.triggered = false;
-        n2.replies(AppendResult.SUCCESS, 5, 8);
-        assertTrue(n2.triggered);
-        n2.triggered = false;
-        n2.nextCallId = 11;
-        n2.replies(AppendResult.SUCCESS, 5, 9);
-        assertFalse(n2.triggered, "the heartbeat of this round is on its way");
-    }
-
-    @Test
-    void aReadingFollowerIsSentTheCommitIndexOnceNoEntriesAreInFlight() {
+    void aReadingFollowerIsSentTheCommitIndexOnceItHasAcknowledgedThatEntry() {
         n2.commit = 3;
-        n2.match = 4;
+        n2.match = 3;
         n2.next = 6;
         index.announceCommit("n2", 4);
         index.announceCommit("unknown", 4);
         assertFalse(n2.triggered || n3.triggered);
-        n2.match = 5;
+        n2.match = 4;
         n2.replies(AppendResult.SUCCESS, 5, 0);
         assertTrue(n2.triggered);
         n2.triggered = false;

@@ -85,14 +85,15 @@ final class LiveStoreTest {
     }
 
     @Test
-    void aCompactionThatMeetsDamageStopsTheNodeWithoutAnotherWrite() throws IOException {
-        // RocksDB compacts four tables.
-        for (int i = 0; i < 3; i++) {
-            put(new byte[1], new byte[1]);
-            flush();
-        }
-        assertStops(
-                () -> Await.until("the compaction", Duration.ofSeconds(10), () -> store.read(Store::tables) == null));
+    void aCompactionThatMeetsDamageStopsTheNodeWithoutAnotherWrite() {
+        assertStops(() -> {
+            // RocksDB compacts four tables. A quick compaction fails before the last flush has returned.
+            for (int i = 0; i < 3; i++) {
+                put(new byte[1], new byte[1]);
+                flush();
+            }
+            Await.until("the compaction", Duration.ofSeconds(10), () -> store.read(Store::tables) == null);
+        });
     }
 
     @Test
