@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ends a node that has been removed. Its own log cannot tell: a list of members without it may be an old one, or may never be
  * committed. So a member that hears from no leader asks the nodes that it knows, and leaves only on a leader's word.
+ * It leaves each group by itself, because the others may still need its vote.
  */
 public final class Departure extends Chore {
     private static final Duration PERIOD = Duration.ofMillis(500);
@@ -58,7 +59,10 @@ public final class Departure extends Chore {
     protected void look() {
         try {
             if (!record.isJoining()) {
-                if (groups.stream().allMatch(this::isDismissed)) {
+                groups.stream()
+                        .filter(group -> !group.isDismissed() && isRemoved(group))
+                        .forEach(KvGroup::dismiss);
+                if (groups.stream().allMatch(KvGroup::isDismissed)) {
                     record.recordJoining(true);
                     ending.removed();
                     close();
@@ -72,7 +76,7 @@ public final class Departure extends Chore {
         candidacies.forEach(Candidacy::update);
     }
 
-    private boolean isDismissed(KvGroup group) {
+    private boolean isRemoved(KvGroup group) {
         RaftServer.Division division = group.division();
         Duration silence = group.sinceLeaderContact().orElse(Duration.ofNanos(System.nanoTime() - bornNanos));
         // A member first gives an election its time.

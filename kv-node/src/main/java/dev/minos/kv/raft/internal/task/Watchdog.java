@@ -38,7 +38,7 @@ public final class Watchdog extends Chore {
         if (failure != null && ExitUtils.clear() && !isDueToClosedLog(failure)) {
             ending.broken("Ratis failed: " + failure.getMessage());
         }
-        if (groups.stream().anyMatch(group -> !group.division().getInfo().isAlive())) {
+        if (groups.stream().anyMatch(group -> !group.division().getInfo().isAlive() && !group.isDismissed())) {
             ending.broken("this member's Raft division has closed");
         }
         groups.forEach(group -> look(group, now));
@@ -51,7 +51,7 @@ public final class Watchdog extends Chore {
     }
 
     private void look(KvGroup group, long now) {
-        if (group.leader() != null && !group.division().getInfo().isCandidate()) {
+        if (group.isDismissed() || (group.leader() != null && !group.division().getInfo().isCandidate())) {
             leaderSeenNanos.put(group, now);
         } else if (now - leaderSeenNanos.getOrDefault(group, now)
                 > connections.silence().toNanos()) {
