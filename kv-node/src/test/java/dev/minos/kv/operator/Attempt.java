@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.operator.Machine.Flags;
 import dev.minos.kv.operator.Step.Change;
 import dev.minos.kv.operator.Step.Hold;
+import dev.minos.kv.operator.Step.Moment;
 import dev.minos.kv.operator.Step.Source;
 import dev.minos.kv.operator.Step.Victim;
 import java.io.IOException;
@@ -23,6 +24,9 @@ final class Attempt {
     /** More than greetings and heartbeats. */
     private static final int TRANSFER_BYTES = 30_000;
 
+    /** For the heartbeats of a whole step. */
+    private static final int SPARE_BYTES = 100_000;
+
     private final Episode episode;
     private final Fleet fleet;
     private final Promises promises;
@@ -37,6 +41,8 @@ final class Attempt {
     private final long carriedBefore;
     private final long installedBefore;
     private final long storedBefore;
+    private final long logBytesBefore;
+    private final long termBefore;
 
     Attempt(Episode episode, Step step, Host subject, Random random) {
         this.episode = episode;
@@ -46,7 +52,7 @@ final class Attempt {
         this.step = step;
         this.subject = subject;
         this.restartsAtOnce = random.nextInt(3) == 0;
-        this.prefersToCancel = random.nextInt(3) == 0;
+        this.prefersToCancel = random.nextInt(3) == 0 && step.moment() != Moment.DONE;
         this.leader = promises.leader();
         List<Host> others = Fleet.without(Fleet.without(fleet.runningMembers(), leader), subject);
         this.bystander = others.isEmpty() ? leader : pick(others, random);
@@ -54,6 +60,8 @@ final class Attempt {
         this.carriedBefore = subject.link.carriedBytes();
         this.installedBefore = subject.installedSnapshots();
         this.storedBefore = episode.writes.acknowledgedBytes();
+        this.logBytesBefore = episode.writes.logBytes();
+        this.termBefore = term();
     }
 
     void run() throws IOException, InterruptedException {
@@ -69,16 +77,28 @@ final class Attempt {
             join();
         }
         if (step.isUndisturbed()) {
-            long most = 3 * episode.writes.logBytes();
-            assertTrue(carried() <= most, subject + " was sent " + carried() + " bytes, three times all data");
+            checkEconomy();
         }
         subject.link.holdNoMore();
         subject.link.limit(Link.WIDE);
     }
 
+    /** Until a crash or an election disturbs it, a transfer takes about the bytes that are missing. */
+    private void checkEconomy() {
+        boolean lacksAll = step.change() != Change.CATCH_UP || step.source() == Source.SNAPSHOT;
+        long missing = episode.writes.logBytes() - (lacksAll ? 0 : logBytesBefore);
+        assertTrue(
+                carried() <= missing * 5 / 4 + SPARE_BYTES || term() != termBefore,
+                () -> subject + " lacked " + missing + " bytes, but was sent " + carried());
+    }
+
     private void catchUp() throws IOException, InterruptedException {
         fleet.crash(List.of(subject), episode.crash);
-        episode.writeBacklog(step.source());
+        // A snapshot has the earlier data too, and the log must take as long.
+        episode.writeBacklog(step.source() == Source.LOG ? 3000 : 500);
+        if (step.source() == Source.SNAPSHOT) {
+            episode.purge();
+        }
         long backlogEnd = leader.status().path("commit").asLong();
         fleet.start(subject);
         BooleanSupplier isDone = () -> subject.status().path("applied").asLong(-1) >= backlogEnd;
@@ -174,6 +194,7 @@ final class Attempt {
         promises.watchFor(
                 step.change() + " of " + subject + " to be " + step.moment(),
                 () -> isDone.getAsBoolean() || isAtMoment());
+        checkEconomy();
         if (step.hold() == Hold.ANY_MESSAGES) {
             heldAt.link.holdOpenConnections();
             journal.count(step.hold(), "are held at " + heldAt);
@@ -234,6 +255,10 @@ final class Attempt {
 
     private Duration grace() {
         return step.hold() == Hold.NO_MESSAGE ? Duration.ZERO : SILENCE;
+    }
+
+    private long term() {
+        return leader.status().path("term").asLong();
     }
 
     private long carried() {

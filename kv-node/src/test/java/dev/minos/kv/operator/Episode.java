@@ -5,7 +5,6 @@ import static dev.minos.kv.operator.Story.pick;
 import dev.minos.kv.operator.Host.Crash;
 import dev.minos.kv.operator.Machine.Flags;
 import dev.minos.kv.operator.Step.Change;
-import dev.minos.kv.operator.Step.Source;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Episode {
     private static final int STEPS = 5;
 
-    /** More entries than a purge leaves in the log, and seconds of the narrowest link. */
+    /** More entries than a purge leaves in the log. */
     private static final int BACKLOG_WRITES = 120;
-
-    private static final int BACKLOG_VALUE_BYTES = 1500;
 
     enum Event {
         MEMBER_IS_ABSENT,
@@ -33,6 +30,9 @@ final class Episode {
     final Promises promises;
     final Journal journal;
     final Crash crash;
+
+    /** How many steps the absent member has missed. */
+    private int missed;
 
     Episode(Fleet fleet, Writes writes, Journal journal, Crash crash) {
         this.fleet = fleet;
@@ -72,7 +72,7 @@ final class Episode {
             // For its next start, as the guide advises.
             host.flags = pick(List.of(host.flags, Flags.JOIN), random);
         }
-        writeBacklog(Source.LOG);
+        writeBacklog(1500);
     }
 
     private void take(Random random) throws IOException, InterruptedException {
@@ -107,10 +107,12 @@ final class Episode {
 
     private void varyAbsence(Random random) throws IOException, InterruptedException {
         if (absent().isPresent()) {
-            if (random.nextInt(4) == 0) {
+            // Mostly long enough for a replacement, which takes two steps.
+            if (random.nextInt(5) < (++missed < 2 ? 1 : 4)) {
                 endAbsence(random);
             }
-        } else if (fleet.members().size() >= 3 && random.nextInt(5) < 2) {
+        } else if (fleet.members().size() >= 3 && random.nextBoolean()) {
+            missed = 0;
             Host host = pick(fleet.members(), random);
             journal.count(Event.MEMBER_IS_ABSENT, host.id);
             fleet.crash(List.of(host), crash);
@@ -124,8 +126,9 @@ final class Episode {
         if (absent.isEmpty()) {
             return;
         }
-        if (random.nextInt(4) > 0) {
-            Host other = pick(fleet.runningMembers(), random);
+        if (random.nextInt(5) > 0) {
+            List<Host> oldestFirst = fleet.runningMembers();
+            Host other = random.nextBoolean() ? oldestFirst.get(0) : pick(oldestFirst, random);
             journal.count(Event.ABSENT_MEMBER_IS_NEEDED, absent.get().id);
             fleet.crash(List.of(other), crash);
             fleet.start(absent.get());
@@ -147,19 +150,15 @@ final class Episode {
         }
     }
 
-    /** Writes what a node that is down will have to get from this source. */
-    void writeBacklog(Source source) {
+    void writeBacklog(int valueBytes) {
         AtomicInteger left = new AtomicInteger(BACKLOG_WRITES);
         promises.await("a backlog of writes", () -> {
             Host leader = promises.leader();
-            while (left.get() > 0 && writes.write(leader, BACKLOG_VALUE_BYTES)) {
+            while (left.get() > 0 && writes.write(leader, valueBytes)) {
                 left.decrementAndGet();
             }
             return left.get() == 0;
         });
-        if (source == Source.SNAPSHOT) {
-            purge();
-        }
     }
 
     /** Leaves the running members without the beginning of their logs. */
