@@ -62,8 +62,8 @@ final class DamagedTableIT {
 
     @Test
     void aBackupIsNotCompleted() throws IOException {
-        assertThrows(IOException.class, () -> cluster.get("n1", "/backup"));
-        assertQuarantined();
+        // The JDK's client repeats a request whose connection closes, and may then be refused.
+        aReadFails("/backup");
     }
 
     @TakesLong
