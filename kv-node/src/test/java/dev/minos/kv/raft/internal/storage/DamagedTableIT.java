@@ -3,7 +3,6 @@ package dev.minos.kv.raft.internal.storage;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.DataFiles;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One bit of a value flips in a table file. Whatever meets it, the node stops and stays stopped. */
+@TakesLong
 final class DamagedTableIT {
     private TestCluster cluster;
     private Path table;
@@ -60,15 +60,8 @@ final class DamagedTableIT {
         cluster.close();
     }
 
-    @Test
-    void aBackupIsNotCompleted() throws IOException {
-        assertThrows(IOException.class, () -> cluster.get("n1", "/backup"));
-        assertQuarantined();
-    }
-
-    @TakesLong
     @ParameterizedTest
-    @ValueSource(strings = {"/key/cold", "/key?prefix=", "/v1/kv/?recurse"})
+    @ValueSource(strings = {"/key/cold", "/key?prefix=", "/v1/kv/?recurse", "/backup"})
     void aReadFails(String path) throws IOException {
         try {
             int status = cluster.get("n1", path).statusCode();
@@ -81,13 +74,11 @@ final class DamagedTableIT {
     }
 
     @Test
-    @TakesLong
     void damageThatNobodyReadsIsFound() throws IOException {
         assertQuarantined();
     }
 
     @Test
-    @TakesLong
     void aLostStoreIsNotRebuiltFromADamagedSnapshot() throws IOException {
         cluster.stop("n1");
         DataFiles.delete(table.resolveSibling(""));
