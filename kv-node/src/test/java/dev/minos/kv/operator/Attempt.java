@@ -24,6 +24,9 @@ final class Attempt {
     /** More than greetings and heartbeats. */
     private static final int TRANSFER_BYTES = 30_000;
 
+    /** On a wider link, a whole backlog can be on its way twice before the first reply arrives. */
+    private static final int NARROW_BYTES_PER_SECOND = 200_000;
+
     /** For the heartbeats of a whole step. */
     private static final int SPARE_BYTES = 100_000;
 
@@ -83,8 +86,11 @@ final class Attempt {
         subject.link.limit(Link.WIDE);
     }
 
-    /** Until a crash or an election disturbs it, a transfer takes about the bytes that are missing. */
+    /** Until a crash or an election disturbs it, a transfer over a narrow link takes about the bytes that are missing. */
     private void checkEconomy() {
+        if (step.bytesPerSecond() > NARROW_BYTES_PER_SECOND) {
+            return;
+        }
         boolean lacksAll = step.change() != Change.CATCH_UP || step.source() == Source.SNAPSHOT;
         long missing = episode.writes.logBytes() - (lacksAll ? 0 : logBytesBefore);
         assertTrue(

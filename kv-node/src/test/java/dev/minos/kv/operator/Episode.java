@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Founds a cluster and takes random steps, between which members go down and return, and held messages arrive. */
 final class Episode {
@@ -22,7 +23,8 @@ final class Episode {
         MEMBER_IS_ABSENT,
         ABSENT_MEMBER_IS_NEEDED,
         LATE_MESSAGES_ARRIVE,
-        JOIN_IS_CANCELLED
+        JOIN_IS_CANCELLED,
+        SNAPSHOT_IS_PASSED_ON
     }
 
     final Fleet fleet;
@@ -33,6 +35,9 @@ final class Episode {
 
     /** How many steps the absent member has missed. */
     private int missed;
+
+    /** The node that last needed a snapshot. */
+    private @Nullable Host receiver;
 
     Episode(Fleet fleet, Writes writes, Journal journal, Crash crash) {
         this.fleet = fleet;
@@ -47,14 +52,29 @@ final class Episode {
         for (int i = 0; i < STEPS; i++) {
             // Each part has its own source, so that the nodes' timing cannot shift the draws of later ones.
             varyAbsence(new Random(seeds.nextLong()));
-            take(new Random(seeds.nextLong()));
+            Random random = new Random(seeds.nextLong());
+            take(Step.draw(possibleChanges(), random), random);
             if (seeds.nextInt(4) == 0) {
                 deliverHeld();
             }
         }
         deliverHeld();
         endAbsence(new Random(seeds.nextLong()));
+        if (crash == Crash.POWER_FAILURE && receiver != null && fleet.members().contains(receiver)) {
+            passOn(receiver, new Random(seeds.nextLong()));
+        }
         promises.replicasAreEqual();
+    }
+
+    /** A node serves from its store, so damage to its snapshot shows only when it has to send it. */
+    private void passOn(Host source, Random random) throws IOException, InterruptedException {
+        journal.count(Event.SNAPSHOT_IS_PASSED_ON, "by " + source);
+        fleet.crash(List.of(source), crash);
+        fleet.start(source);
+        promises.clusterIsWhole();
+        promises.await(source + " to lead", Order.toLead(source, fleet, journal)::press);
+        promises.writesResume();
+        take(Step.PLAIN_JOIN, random);
     }
 
     private void found(int founders, Random random) throws IOException {
@@ -75,15 +95,20 @@ final class Episode {
         writeBacklog(1500);
     }
 
-    private void take(Random random) throws IOException, InterruptedException {
-        List<Change> changes = Step.possible(
+    private List<Change> possibleChanges() {
+        return Step.possible(
                 fleet.members().size(),
                 absent().isPresent() ? 1 : 0,
                 fleet.formerMembers().size());
-        Step step = Step.draw(changes, random);
+    }
+
+    private void take(Step step, Random random) throws IOException, InterruptedException {
         Host subject = subject(step.change(), random);
         journal.count(step.change(), "of " + subject + " in " + fleet.members() + ": " + step);
         new Attempt(this, step, subject, random).run();
+        if (step.source() == Step.Source.SNAPSHOT) {
+            receiver = subject;
+        }
         promises.clusterIsWhole();
     }
 

@@ -79,8 +79,7 @@ final class InterruptedChangesIT {
             System.out.println("seed " + seed + " failed: " + told);
             throw new AssertionError(told, e);
         }
-        journal.note("passed");
-        System.out.println("seed " + seed + " passed:\n" + journal);
+        System.out.println("seed " + seed + " passed");
         Volumes.delete(own);
     }
 }

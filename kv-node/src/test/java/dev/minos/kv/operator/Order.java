@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An operator's request to change the members. It is repeated only while it is polled, and polling never waits for it. */
+/** An operator's request to the leader. It is repeated only while it is polled, and polling never waits for it. */
 final class Order {
     private static final Duration PAUSE = Duration.ofMillis(300);
 
@@ -32,6 +32,10 @@ final class Order {
 
     static Order toRemove(Host host, Fleet fleet, Journal journal) {
         return new Order(fleet, journal, "/remove", "{\"id\":\"%s\"}".formatted(host.id));
+    }
+
+    static Order toLead(Host host, Fleet fleet, Journal journal) {
+        return new Order(fleet, journal, "/transfer", "{\"to\":\"%s\"}".formatted(host.id));
     }
 
     /** Returns whether it has succeeded, and otherwise sends it to the leader unless it is on its way. */

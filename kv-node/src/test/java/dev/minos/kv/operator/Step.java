@@ -14,6 +14,9 @@ import java.util.Random;
  * @param moment at which the victim crashes
  */
 record Step(Change change, Source source, int bytesPerSecond, Hold hold, Moment moment, Victim victim) {
+    static final Step PLAIN_JOIN =
+            new Step(Change.JOIN_BY_FLAG, Source.LOG, Link.WIDE, Hold.NO_MESSAGE, Moment.DONE, Victim.NOBODY);
+
     private static final int MOST_MEMBERS = 4;
 
     enum Change {
