@@ -97,7 +97,6 @@ public final class KvGroup {
     private final Debounce commits;
     private final Debounce slowRound;
     private final AtomicLong callIds = new AtomicLong();
-    private volatile boolean isDismissed;
 
     /** @param executor continues reads that have been confirmed */
     KvGroup(
@@ -455,16 +454,6 @@ public final class KvGroup {
         progress.close();
         heavy.close();
         proposals.shutdown();
-    }
-
-    /** A leader has said that this node is no member. The group serves nothing more, not even stale reads. */
-    public void dismiss() {
-        isDismissed = true;
-        division.close();
-    }
-
-    public boolean isDismissed() {
-        return isDismissed;
     }
 
     /** Whether this disk is in the latest list of members that it has. */

@@ -146,7 +146,7 @@ public final class RaftNode implements AutoCloseable {
             // Before any group has read the addresses that are in its log: Ratis keeps the first that it hears for a
             // peer, and here that is our view.
             server.getServerRpc().addRaftPeers(others(self, peers));
-            Map<RaftGroupId, Candidacy> candidacies = start(server, service, machines.keySet(), identity);
+            List<Candidacy> candidacies = start(server, service, machines.keySet(), identity);
             replay(machines.values());
             List<KvGroup> groups = new ArrayList<>();
             for (Map.Entry<RaftGroupId, KvStateMachine> entry : machines.entrySet()) {
@@ -178,12 +178,12 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** A node that is in no list of members, or has dropped out of one, waits to be added. */
-    private static Map<RaftGroupId, Candidacy> start(
+    private static List<Candidacy> start(
             RaftServer server, RaftService service, Set<RaftGroupId> groups, ClusterIdentity identity)
             throws IOException {
-        Map<RaftGroupId, Candidacy> candidacies = new HashMap<>();
+        List<Candidacy> candidacies = new ArrayList<>();
         for (RaftGroupId group : groups) {
-            candidacies.put(group, service.serve(server.getDivision(group)));
+            candidacies.add(service.serve(server.getDivision(group)));
         }
         server.start();
         for (RaftGroupId group : groups) {
@@ -191,7 +191,7 @@ public final class RaftNode implements AutoCloseable {
                 identity.record().recordJoining(true);
             }
         }
-        candidacies.values().forEach(Candidacy::update);
+        candidacies.forEach(Candidacy::update);
         return candidacies;
     }
 
@@ -267,7 +267,7 @@ public final class RaftNode implements AutoCloseable {
             StoreMemory memory,
             List<KvGroup> groups,
             Observers observers,
-            Map<RaftGroupId, Candidacy> candidacies) {
+            List<Candidacy> candidacies) {
         Ending ending = observers.ending();
         this.self = self;
         this.keys = keys;
@@ -277,6 +277,8 @@ public final class RaftNode implements AutoCloseable {
         this.identity = observers.identity();
         this.observers = observers;
         this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
+        Departure departure = new Departure(
+                this.groups, candidacies, (StampingRpc) server.getServerRpc(), observers, settings.electionMin());
         this.chores = List.of(
                 agreement,
                 new AddressTracker(server, groups.get(0), addresses(), settings.tls()),
@@ -291,13 +293,8 @@ public final class RaftNode implements AutoCloseable {
                         this.groups.stream()
                                 .map(group -> group.division().getInfo())
                                 .toList()),
-                new Watchdog(observers.connections(), this.groups, ending),
-                new Departure(
-                        this.groups,
-                        List.copyOf(candidacies.values()),
-                        (StampingRpc) server.getServerRpc(),
-                        observers,
-                        settings.electionMin()),
+                departure,
+                new Watchdog(observers.connections(), this.groups, departure, ending),
                 new FastFailover(server, this.groups, observers, settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
                 new Scrubber(this.groups),

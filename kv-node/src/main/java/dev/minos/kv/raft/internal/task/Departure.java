@@ -1,5 +1,7 @@
 package dev.minos.kv.raft.internal.task;
 
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
@@ -38,6 +40,7 @@ public final class Departure extends Chore {
     private final ClusterRecord record;
     private final Duration patience;
     private final Ending ending;
+    private final Set<KvGroup> left = ConcurrentHashMap.newKeySet();
     private final long bornNanos = System.nanoTime();
 
     public Departure(
@@ -60,9 +63,9 @@ public final class Departure extends Chore {
         try {
             if (!record.isJoining()) {
                 groups.stream()
-                        .filter(group -> !group.isDismissed() && isRemoved(group))
-                        .forEach(KvGroup::dismiss);
-                if (groups.stream().allMatch(KvGroup::isDismissed)) {
+                        .filter(group -> !hasLeft(group) && isRemoved(group))
+                        .forEach(this::leave);
+                if (left.containsAll(groups)) {
                     record.recordJoining(true);
                     ending.removed();
                     close();
@@ -76,6 +79,16 @@ public final class Departure extends Chore {
         candidacies.forEach(Candidacy::update);
     }
 
+    /** Whether the group was closed because this node is no member of it. Any thread. */
+    boolean hasLeft(KvGroup group) {
+        return left.contains(group);
+    }
+
+    private void leave(KvGroup group) {
+        left.add(group);
+        group.division().close();
+    }
+
     private boolean isRemoved(KvGroup group) {
         RaftServer.Division division = group.division();
         Duration silence = group.sinceLeaderContact().orElse(Duration.ofNanos(System.nanoTime() - bornNanos));
@@ -83,18 +96,20 @@ public final class Departure extends Chore {
         if (division.getInfo().isLeader() || silence.compareTo(patience.multipliedBy(group.isMember() ? 4 : 1)) < 0) {
             return false;
         }
+        boolean isListener = division.getRaftConf().getPeer(division.getId(), RaftPeerRole.LISTENER) != null;
         Deque<RaftPeer> unasked = new ArrayDeque<>(division.getRaftConf().getAllPeers());
         Set<RaftPeerId> asked = new HashSet<>(Set.of(division.getId()));
         while (!unasked.isEmpty()) {
             RaftPeer peer = unasked.removeFirst();
             RequestVoteReplyProto reply = asked.add(peer.getId()) ? ask(division, peer) : null;
-            if (reply != null && reply.getShouldShutdown()) {
+            RaftPeer leader = reply == null ? null : Envelopes.leaderIn(reply);
+            // Leaders before 0.8.0, which do not name themselves, say it to every listener.
+            if (reply != null && reply.getShouldShutdown() && (leader != null || !isListener)) {
                 // An earlier leader does not know of a later join.
                 TermIndex last = division.getRaftLog().getLastEntryTermIndex();
                 return last == null || last.getTerm() <= reply.getTerm();
             }
             // The leader may have joined while this node was down.
-            RaftPeer leader = reply == null ? null : Envelopes.leaderIn(reply);
             if (leader != null) {
                 unasked.addFirst(leader);
             }

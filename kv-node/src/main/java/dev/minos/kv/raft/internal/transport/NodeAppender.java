@@ -230,13 +230,18 @@ public final class NodeAppender extends LogAppenderBase {
                 : Long.MAX_VALUE;
     }
 
-    AppendEntriesRequestProto request(@Nullable TermIndex previous, List<LogEntryProto> entries) {
+    AppendEntriesRequestProto request(@Nullable TermIndex previous, List<LogEntryProto> entries) throws IOException {
         long callId = callIds.getAndIncrement();
         pauses.asking(this);
         calls.add(callId, System.nanoTime());
         // Until it restarts, a new listener has the role of a follower.
         boolean isListener = getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.LISTENER) != null;
-        return requests.append(callId, previous, entries, isListener || isForLearner());
+        AppendEntriesRequestProto request = requests.append(callId, previous, entries, isListener || isForLearner());
+        if (!isRunning()) {
+            // The entries and the commit index may already be those of the next leader.
+            throw new IOException("this node does not lead any more");
+        }
+        return request;
     }
 
     private boolean mayWait() {
