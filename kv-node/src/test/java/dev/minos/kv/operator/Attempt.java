@@ -121,8 +121,7 @@ final class Attempt {
         }
         boolean isRequested = step.change() == Change.JOIN_BY_REQUEST;
         subject.flags = isRequested ? Flags.PEERS : Flags.JOIN;
-        // It counts itself among them, so with two of three members it would wait for a majority of four.
-        subject.peers = fleet.runningMembers();
+        subject.peers = fleet.members();
         fleet.beginAdding(subject);
         fleet.start(subject);
         Order order = Order.toAdd(subject, fleet, journal);

@@ -138,6 +138,55 @@ final class MembershipIT {
     }
 
     @Test
+    @TakesLong
+    void aNodeWithPeersIsAddedWhileAMemberIsDown() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
+            cluster.stop("n3");
+            TestNode joiner = cluster.add("n4");
+            cluster.launch("n4");
+
+            cluster.change("/join", "{\"id\":\"n4\",\"raft\":\"" + joiner.raft + "\"}");
+
+            cluster.put("k", "1");
+            cluster.awaitStale("n4", "k", "1");
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aRemovedMemberLearnsItFromALeaderThatItHasNeverMetAndThenRejoins() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 2)) {
+            cluster.join("n3", "n1");
+            cluster.awaitJoined("n3");
+            cluster.stop("n3");
+            cluster.change("/remove", "{\"id\":\"n3\"}");
+            cluster.join("n4", "n1");
+            cluster.awaitJoined("n4");
+            cluster.makeLeader("n4");
+
+            cluster.join("n3", "n1");
+            assertEquals(0, cluster.awaitExit("n3"));
+
+            cluster.join("n3", "n1");
+            cluster.put("k", "1");
+            cluster.awaitStale("n3", "k", "1");
+        }
+    }
+
+    @Test
+    @TakesLong
+    void aRemovedListenerExits() throws Exception {
+        try (TestCluster cluster = TestCluster.embedded(directory, 1)) {
+            cluster.join("n2", "n1", "--listeners", "n2");
+            cluster.awaitJoined("n2");
+
+            cluster.change("/remove", "{\"id\":\"n2\"}");
+
+            assertEquals(0, cluster.awaitExit("n2"));
+        }
+    }
+
+    @Test
     void aMemberWhoseLogLacksItsRemovalExitsAsRemoved() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(directory, 3)) {
             cluster.put("k", "1");

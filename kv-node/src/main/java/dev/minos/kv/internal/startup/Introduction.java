@@ -186,7 +186,9 @@ public final class Introduction implements AutoCloseable {
             requireSameGroups(answered.getKey(), answered.getValue().groups());
             isData |= answered.getValue().data() && !ClusterAdmission.isJustRestored(answered.getValue());
         }
-        int majority = size / 2 + 1;
+        // A list of peers has this node too, also if it is still to be added.
+        boolean isOutsider = !answers.isEmpty() && answers.values().stream().allMatch(this::isRemoved);
+        int majority = (isOutsider ? others.size() : size) / 2 + 1;
         // Never none: a listener that has not met its only voter would not trust that voter's disk later.
         int needed = Math.max(1, Math.min(isData ? majority : majority - 1, others.size()));
         if (answers.size() < needed || !cluster.settleRestoreIndex(answers, size > others.size() ? id : null, size)) {

@@ -1,7 +1,5 @@
 package dev.minos.kv.raft.internal.task;
 
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import dev.minos.kv.internal.cluster.ClusterRecord;
 import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.internal.cluster.StampingRpc;
@@ -18,6 +16,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeer;

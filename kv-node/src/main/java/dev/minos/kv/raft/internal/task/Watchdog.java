@@ -53,7 +53,8 @@ public final class Watchdog extends Chore {
     }
 
     private void look(KvGroup group, long now) {
-        if (departure.hasLeft(group) || (group.leader() != null && !group.division().getInfo().isCandidate())) {
+        if (departure.hasLeft(group)
+                || (group.leader() != null && !group.division().getInfo().isCandidate())) {
             leaderSeenNanos.put(group, now);
         } else if (now - leaderSeenNanos.getOrDefault(group, now)
                 > connections.silence().toNanos()) {

@@ -40,6 +40,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
@@ -229,13 +230,18 @@ final class RatisFindingsIT {
                         .addEntries(firstEntry(1))
                         .addEntries(members(1, "a", "b"))
                         .build());
+                RaftLog log = follower.getRaftLog();
+                Await.until("an entry that holds the disk up", () -> log.getNextIndex() == 2);
                 AppendEntriesRequestProto replacing =
                         append(2, -1).addEntries(firstEntry(2)).build();
                 server.appendEntriesAsync(replacing);
+                Await.until("the replacement", () -> log.contains(TermIndex.valueOf(2, 0)));
 
                 assertEquals(
-                        AppendResult.SUCCESS, server.appendEntries(replacing).getResult());
-                assertEquals(2, follower.getRaftLog().getTermIndex(0).getTerm());
+                        AppendResult.SUCCESS,
+                        server.appendEntriesAsync(replacing)
+                                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                                .getResult());
                 assertEquals(0, follower.getRaftLog().getFlushIndex());
             } finally {
                 disk.complete(null);
