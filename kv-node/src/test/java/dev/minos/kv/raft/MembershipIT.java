@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.CounterReads;
 import dev.minos.kv.fixture.FreePorts;
 import dev.minos.kv.fixture.TestCluster;
+import dev.minos.kv.fixture.TestNode;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.http.HttpResponse;
