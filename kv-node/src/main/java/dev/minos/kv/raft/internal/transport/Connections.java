@@ -25,7 +25,7 @@ public final class Connections {
 
     private final Supplier<PeerProxyMap<?>> proxies;
     private final Duration silence;
-    private final Map<ManagedChannel, Long> replacedNanos = new WeakHashMap<>();
+    private final Map<ManagedChannel, Connection> current = new WeakHashMap<>();
 
     /** Heartbeats have their own connection, so that they do not wait behind large entries. */
     public enum Lane {
@@ -37,6 +37,13 @@ public final class Connections {
         Lane(String field) {
             this.field = field;
         }
+    }
+
+    /** What the streams of one connection know together. */
+    static final class Connection {
+        private final long createdNanos = System.nanoTime();
+        /** When a stream last showed that the connection is slow but works. Other streams wait behind it without a word. */
+        volatile long congestedNanos = createdNanos;
     }
 
     public Connections(Supplier<PeerProxyMap<?>> proxies, Duration electionMax) {
@@ -58,7 +65,8 @@ public final class Connections {
         try {
             for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
                 if (!peer.getId().equals(division.getId())) {
-                    replace(to(peer.getId(), Lane.DATA));
+                    ManagedChannel channel = to(peer.getId(), Lane.DATA);
+                    replace(channel, of(channel));
                 }
             }
         } catch (IOException e) {
@@ -66,17 +74,25 @@ public final class Connections {
         }
     }
 
+    /** The connection that a new call on a channel gets. */
+    synchronized Connection of(ManagedChannel channel) {
+        return current.computeIfAbsent(channel, unused -> new Connection());
+    }
+
     /**
      * Later calls get a new connection, and running ones keep theirs. All groups notice the same silence, so only the first
-     * of them has an effect.
+     * of them has an effect, and the new connection gets its time.
      */
-    synchronized void replace(ManagedChannel channel) {
-        long now = System.nanoTime();
-        Long last = replacedNanos.get(channel);
-        if (last == null || now - last >= silence.toNanos()) {
-            replacedNanos.put(channel, now);
+    synchronized void replace(ManagedChannel channel, Connection silent) {
+        if (System.nanoTime() - silent.createdNanos >= silence.toNanos() && current.remove(channel, silent)) {
+            current.put(channel, new Connection());
             channel.enterIdle();
         }
         channel.resetConnectBackoff();
+    }
+
+    /** Before the server closes. It would wait for seconds for a connection that has been replaced. */
+    public synchronized void close() {
+        current.keySet().forEach(ManagedChannel::shutdownNow);
     }
 }

@@ -203,12 +203,13 @@ public final class NodeAppender extends LogAppenderBase {
         if (waitNanos > 0 && !isHeartbeatAsked.get()) {
             return waitNanos;
         }
-        if (heartbeats.hasRoom()) {
-            isHeartbeatAsked.set(false);
-            heartbeats.send(request(getPrevious(replicator.progress().match() + 1), List.of()));
+        if (!heartbeats.hasRoom()) {
+            return interval / 4;
         }
-        heartbeatDueNanos = now + interval / 2;
-        return interval / 2;
+        isHeartbeatAsked.set(false);
+        heartbeats.send(request(getPrevious(replicator.progress().match() + 1), List.of()));
+        heartbeatDueNanos = now + interval;
+        return interval;
     }
 
     /** Returns how long the thread may sleep, unless it is woken. */

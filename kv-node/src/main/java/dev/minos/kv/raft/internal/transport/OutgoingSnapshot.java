@@ -82,6 +82,10 @@ final class OutgoingSnapshot implements AutoCloseable {
         return inFlight == 0 && !chunks.hasNext();
     }
 
+    boolean isQueued() {
+        return stream.isQueued();
+    }
+
     boolean closeIfFailed() {
         return stream.closeIfFailed();
     }

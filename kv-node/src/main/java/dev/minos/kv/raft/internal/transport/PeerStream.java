@@ -1,6 +1,7 @@
 package dev.minos.kv.raft.internal.transport;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,7 @@ public final class PeerStream<Q, A extends Message> implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(PeerStream.class);
     private static final AtomicLong NUMBERS = new AtomicLong();
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Route route;
@@ -47,16 +49,18 @@ public final class PeerStream<Q, A extends Message> implements AutoCloseable {
 
     /** Whether a request may be sent now. gRPC would buffer any number of them. */
     boolean hasRoom() {
-        return call == null ? System.nanoTime() - retryNanos >= 0 : call.unanswered == 0 || call.grpc.isReady();
+        return call == null ? System.nanoTime() - retryNanos >= 0 : call.unanswered.isEmpty() || call.grpc.isReady();
     }
 
     void send(Q request) throws IOException {
         if (call == null) {
             call = new Call(route.connections().to(route.peer(), lane));
         }
-        if (call.unanswered++ == 0) {
-            call.heardNanos = System.nanoTime();
+        long now = System.nanoTime();
+        if (call.unanswered.isEmpty()) {
+            call.heardNanos = now;
         }
+        call.unanswered.add(now);
         call.grpc.sendMessage(request);
     }
 
@@ -68,8 +72,11 @@ public final class PeerStream<Q, A extends Message> implements AutoCloseable {
         }
         A reply = call.replies.poll();
         if (reply != null) {
-            call.heardNanos = System.nanoTime();
-            call.unanswered -= isReceipt(reply) ? 0 : 1;
+            long now = System.nanoTime();
+            call.heardNanos = now;
+            if (isReceipt(reply) || now - call.unanswered.remove() > SLOW_NANOS) {
+                call.connection.congestedNanos = now;
+            }
         }
         return reply;
     }
@@ -84,25 +91,34 @@ public final class PeerStream<Q, A extends Message> implements AutoCloseable {
             return false;
         }
         Status end = call.end;
-        boolean isSilent = call.unanswered > 0
-                && System.nanoTime() - call.heardNanos
-                        > route.connections().silence().toNanos();
-        if ((end == null && !isSilent) || !call.replies.isEmpty()) {
+        if ((end == null && !isSilent(call)) || !call.replies.isEmpty()) {
             return false;
         }
         log.debug("a stream to {} failed: {}", route.peer(), end == null ? "it is silent" : end);
         if (end == null) {
-            route.connections().replace(call.channel);
+            route.connections().replace(call.channel, call.connection);
         }
         close();
         retryNanos = System.nanoTime() + RETRY_NANOS;
         return true;
     }
 
+    private boolean isSilent(Call open) {
+        long since = System.nanoTime() - route.connections().silence().toNanos();
+        return !open.unanswered.isEmpty() && open.heardNanos - since < 0 && open.connection.congestedNanos - since < 0;
+    }
+
+    /** Whether it awaits a reply on a connection that is slow but works. */
+    boolean isQueued() {
+        return call != null
+                && !call.unanswered.isEmpty()
+                && System.nanoTime() - call.connection.congestedNanos < SLOW_NANOS;
+    }
+
     /** Discards the replies that have not been read. */
     @Override
     public void close() {
-        if (call != null && call.unanswered == 0) {
+        if (call != null && call.unanswered.isEmpty()) {
             call.grpc.halfClose();
         } else if (call != null) {
             call.grpc.cancel("the leader has given up this stream", null);
@@ -112,14 +128,18 @@ public final class PeerStream<Q, A extends Message> implements AutoCloseable {
 
     private final class Call extends ClientCall.Listener<A> {
         private final ManagedChannel channel;
+        private final Connections.Connection connection;
         private final ClientCall<Q, A> grpc;
         private final Queue<A> replies = new ConcurrentLinkedQueue<>();
         private volatile @Nullable Status end;
-        private int unanswered;
+        /** When each request was sent. */
+        private final Queue<Long> unanswered = new ArrayDeque<>();
+
         private long heardNanos;
 
         Call(ManagedChannel channel) {
             this.channel = channel;
+            this.connection = route.connections().of(channel);
             // A peer that has restarted is used at once, however long it was down.
             channel.resetConnectBackoff();
             Metadata headers = new Metadata();

@@ -83,6 +83,9 @@ final class Replicator implements AutoCloseable {
                 receive(reply);
             }
         }
+        if (entries.isQueued() || (snapshot != null && snapshot.isQueued())) {
+            moved();
+        }
         if (snapshot != null) {
             receive(snapshot);
         }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -73,12 +74,17 @@ final class Requests {
         if (previous != null) {
             request.setPreviousLog(previous.toProto());
         }
-        // The addresses and commit indexes of all members would be most of a small request. A follower uses them only
-        // to measure its lag, and to keep log entries that others still need.
+        // A follower uses the members' commit indexes only to measure its lag, and to keep log entries that others
+        // still need. Their addresses would be half of a heartbeat.
         long now = System.nanoTime();
-        if (now - commitInfoDueNanos >= 0 || isJoining) {
+        if (now - commitInfoDueNanos >= 0) {
             commitInfoDueNanos = now + COMMIT_INFO_NANOS;
-            request.addAllCommitInfos(division.getCommitInfos());
+            for (CommitInfoProto member : division.getCommitInfos()) {
+                request.addCommitInfosBuilder()
+                        .setCommitIndex(member.getCommitIndex())
+                        .getServerBuilder()
+                        .setId(member.getServer().getId());
+            }
         }
         return request.build();
     }
