@@ -97,6 +97,7 @@ public final class KvGroup {
     private final Debounce commits;
     private final Debounce slowRound;
     private final AtomicLong callIds = new AtomicLong();
+    private volatile @Nullable Long dismissedNanos;
 
     /** @param executor continues reads that have been confirmed */
     KvGroup(
@@ -245,6 +246,9 @@ public final class KvGroup {
 
     /** Reads what this node holds, however old that is. The store is only valid within the call. */
     public <T> @Nullable T read(Function<Store, @Nullable T> reader) {
+        if (isDismissed()) {
+            throw new GroupClosedException();
+        }
         return machine.read(reader);
     }
 
@@ -424,7 +428,7 @@ public final class KvGroup {
                 && (info.isLeader() ? leads() : isReachable(leader) && isMember());
         return new NodeStatus(
                 division.getId().toString(),
-                info.isAlive() ? info.getCurrentRole().name().toLowerCase(Locale.ROOT) : "closed",
+                info.isAlive() && !isDismissed() ? info.getCurrentRole().name().toLowerCase(Locale.ROOT) : "closed",
                 leader,
                 info.getCurrentTerm(),
                 ofLog(raftLog -> raftLog.getNextIndex() - 1),
@@ -454,6 +458,17 @@ public final class KvGroup {
         progress.close();
         heavy.close();
         proposals.shutdown();
+    }
+
+    /** A leader has said that this node is no member. The group serves nothing here until a leader calls again. */
+    public void dismiss() {
+        dismissedNanos = System.nanoTime();
+    }
+
+    public boolean isDismissed() {
+        Long dismissed = dismissedNanos;
+        Long heard = heardNanos.get();
+        return dismissed != null && (heard == null || heard - dismissed < 0);
     }
 
     /** Whether this disk is in the latest list of members that it has. */

@@ -276,8 +276,6 @@ public final class RaftNode implements AutoCloseable {
         this.identity = observers.identity();
         this.observers = observers;
         this.agreement = new IdentityAgreement(this.groups, identity, observers.gate(), ending);
-        Departure departure = new Departure(
-                this.groups, candidacies, (StampingRpc) server.getServerRpc(), observers, settings.electionMin());
         this.chores = List.of(
                 agreement,
                 new AddressTracker(server, groups.get(0), addresses(), settings.tls()),
@@ -292,8 +290,13 @@ public final class RaftNode implements AutoCloseable {
                         this.groups.stream()
                                 .map(group -> group.division().getInfo())
                                 .toList()),
-                departure,
-                new Watchdog(observers.connections(), this.groups, departure, ending),
+                new Departure(
+                        this.groups,
+                        candidacies,
+                        (StampingRpc) server.getServerRpc(),
+                        observers,
+                        settings.electionMin()),
+                new Watchdog(observers.connections(), this.groups, ending),
                 new FastFailover(server, this.groups, observers, settings.electionMin()),
                 new Expirer(this.groups, settings.clock()),
                 new Scrubber(this.groups),
@@ -393,6 +396,7 @@ public final class RaftNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         chores.forEach(Chore::close);
+        observers.connections().close();
         try (memory) {
             server.close();
         } finally {

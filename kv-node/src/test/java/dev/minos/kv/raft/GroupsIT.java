@@ -262,6 +262,10 @@ final class GroupsIT {
             }
             assertEquals(Set.of(200, 503), answers);
             assertFalse(cluster.log(removed).contains("level=error at=HttpServer"), cluster.log(removed));
+
+            String raft = cluster.node(removed).raft;
+            cluster.change("/join", "{\"id\":\"n3\",\"raft\":\"" + raft + "\",\"groups\":\"2\"}");
+            cluster.awaitHealthy(removed);
         }
     }
 

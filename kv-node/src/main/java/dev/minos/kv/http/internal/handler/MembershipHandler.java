@@ -73,12 +73,15 @@ record MembershipHandler(
         Peer peer = MembershipRequests.peer(fields);
         String groups = fields.getOrDefault("groups", "1");
         if (!groups.equals(String.valueOf(raft.groups().size()))) {
+            String mismatch = fields.containsKey("groups")
+                    ? peer.id() + " has --groups " + groups
+                            + "; restart it with the cluster's number and an empty directory"
+                    : "the request does not say how many " + peer.id() + " has; add the field \"groups\"";
             Replies.sendError(
                     exchange,
                     409,
                     "refused",
-                    "this cluster has --groups " + raft.groups().size() + " and " + peer.id() + " has --groups "
-                            + groups + "; restart it with the cluster's number and an empty directory",
+                    "this cluster has --groups " + raft.groups().size() + " and " + mismatch,
                     true);
             return;
         }

@@ -16,7 +16,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -25,13 +24,16 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ends a node that has been removed. Its own log cannot tell: a list of members without it may be an old one, or may never be
  * committed. So a member that hears from no leader asks the nodes that it knows, and leaves only on a leader's word.
- * It leaves each group by itself, because the others may still need its vote.
+ * It runs until it has left every group, because the others may still need its vote.
  */
 public final class Departure extends Chore {
+    private static final Logger log = LoggerFactory.getLogger(Departure.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
 
     private final List<KvGroup> groups;
@@ -40,7 +42,6 @@ public final class Departure extends Chore {
     private final ClusterRecord record;
     private final Duration patience;
     private final Ending ending;
-    private final Set<KvGroup> left = ConcurrentHashMap.newKeySet();
     private final long bornNanos = System.nanoTime();
 
     public Departure(
@@ -61,15 +62,8 @@ public final class Departure extends Chore {
     @Override
     protected void look() {
         try {
-            if (!record.isJoining()) {
-                groups.stream()
-                        .filter(group -> !hasLeft(group) && isRemoved(group))
-                        .forEach(this::leave);
-                if (left.containsAll(groups)) {
-                    record.recordJoining(true);
-                    ending.removed();
-                    close();
-                }
+            if (!record.isJoining() || groups.stream().anyMatch(KvGroup::isDismissed)) {
+                leaveIfRemoved();
             } else if (candidacies.stream().allMatch(Candidacy::isConfirmed)) {
                 record.recordJoining(false);
             }
@@ -79,14 +73,18 @@ public final class Departure extends Chore {
         candidacies.forEach(Candidacy::update);
     }
 
-    /** Whether the group was closed because this node is no member of it. Any thread. */
-    boolean hasLeft(KvGroup group) {
-        return left.contains(group);
-    }
-
-    private void leave(KvGroup group) {
-        left.add(group);
-        group.division().close();
+    private void leaveIfRemoved() throws IOException {
+        for (KvGroup group : groups) {
+            if (!group.isDismissed() && isRemoved(group)) {
+                record.recordJoining(true);
+                group.dismiss();
+                log.atInfo().addKeyValue("group", group.number()).log("a leader says that this node is no member");
+            }
+        }
+        if (groups.stream().allMatch(KvGroup::isDismissed)) {
+            ending.removed();
+            close();
+        }
     }
 
     private boolean isRemoved(KvGroup group) {

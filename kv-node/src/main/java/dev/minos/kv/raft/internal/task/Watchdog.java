@@ -19,15 +19,13 @@ public final class Watchdog extends Chore {
 
     private final Connections connections;
     private final List<KvGroup> groups;
-    private final Departure departure;
     private final Ending ending;
     private final Map<KvGroup, Long> leaderSeenNanos = new HashMap<>();
 
-    public Watchdog(Connections connections, List<KvGroup> groups, Departure departure, Ending ending) {
+    public Watchdog(Connections connections, List<KvGroup> groups, Ending ending) {
         super("minos-watchdog", PERIOD);
         this.connections = connections;
         this.groups = groups;
-        this.departure = departure;
         this.ending = ending;
         groups.forEach(group -> leaderSeenNanos.put(group, System.nanoTime()));
     }
@@ -40,7 +38,7 @@ public final class Watchdog extends Chore {
         if (failure != null && ExitUtils.clear() && !isDueToClosedLog(failure)) {
             ending.broken("Ratis failed: " + failure.getMessage());
         }
-        if (groups.stream().anyMatch(group -> !group.division().getInfo().isAlive() && !departure.hasLeft(group))) {
+        if (groups.stream().anyMatch(group -> !group.division().getInfo().isAlive())) {
             ending.broken("this member's Raft division has closed");
         }
         groups.forEach(group -> look(group, now));
@@ -53,8 +51,7 @@ public final class Watchdog extends Chore {
     }
 
     private void look(KvGroup group, long now) {
-        if (departure.hasLeft(group)
-                || (group.leader() != null && !group.division().getInfo().isCandidate())) {
+        if (group.leader() != null && !group.division().getInfo().isCandidate()) {
             leaderSeenNanos.put(group, now);
         } else if (now - leaderSeenNanos.getOrDefault(group, now)
                 > connections.silence().toNanos()) {
