@@ -215,7 +215,7 @@ final class LateMessagesIT {
 
     private RaftRpcRequestProto header(String sender) {
         UUID group =
-                UUID.fromString(snapshot.getParent().getParent().getFileName().toString());
+                UUID.fromString(snapshot.getName(snapshot.getNameCount() - 3).toString());
         return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8(sender))
                 .setReplyId(ByteString.copyFromUtf8("n3"))

@@ -255,7 +255,7 @@ final class ProgressIT {
         }
     }
 
-    /** A hung disk keeps the entries that a new leader has replaced, while the node applies the new ones from memory. */
+    /** A hung disk keeps the entries that a new leader has replaced in the node's memory. */
     @Test
     @TakesLong
     void aRestartDoesNotReplayEntriesThatWereNeverCommitted() throws Exception {
@@ -277,8 +277,12 @@ final class ProgressIT {
                 cluster.launch(other);
             }
             cluster.put("k", "new");
+            int logged = cluster.log(deposed).length();
             cluster.node(deposed).process().resume();
-            cluster.await("an entry of the new leader", () -> cluster.applied(deposed) > committed);
+            cluster.await(
+                    "the first entry of the new leader",
+                    () -> cluster.log(deposed).substring(logged).contains("set configuration"));
+            assertEquals(committed, cluster.applied(deposed));
 
             cluster.kill(deposed);
             cluster.launch(deposed);

@@ -168,21 +168,23 @@ final class StuckJoinIT {
         try (TestCluster cluster = TestCluster.prepare(directory, 3, "--election-timeout", "1s..2s")) {
             cluster.ids().forEach(id -> cluster.node(id).runWithFailpoints());
             cluster.start();
-            String replaced = cluster.leader();
-            String successor = cluster.allBut(replaced).get(0);
-            String absent = cluster.allBut(replaced).get(1);
+            String first = cluster.leader();
+            String replaced = cluster.allBut(first).get(0);
+            String absent = cluster.allBut(first).get(1);
             cluster.put("k", "1");
             cluster.awaitStale(absent, "k", "1");
 
             // The first sync passes the check of the removal, which then needs this disk to leave its joint phase.
             cluster.rules(absent, "PUT", "/disk", "{\"point\":\"log-sync\",\"action\":\"block\",\"after\":1}");
-            post(cluster, replaced, "/remove", "{\"id\":\"" + replaced + "\"}");
-            cluster.await(
-                    "the joint configuration", () -> cluster.log(successor).contains("old=peers"));
+            post(cluster, first, "/remove", "{\"id\":\"" + replaced + "\"}");
+            cluster.await("the joint configuration", () -> cluster.log(replaced).contains("old=peers"));
+            cluster.kill(first);
             cluster.kill(absent);
             cluster.kill(replaced);
+            cluster.launch(first);
             cluster.launch(absent);
             cluster.put("k", "2");
+            String successor = cluster.leader();
 
             DataFiles.delete(cluster.data(replaced));
             cluster.join(replaced, successor);

@@ -152,8 +152,8 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
      * After a start: applies again what this replica had applied before. The store loses its newest entries in a crash, and
      * Ratis would wait for a leader to say that they are committed.
      *
-     * <p>The index alone proves nothing: a replica applies a new leader's entries from memory while a slow disk still holds
-     * the uncommitted ones that they replace. An equal term means that the logs match up to there (Raft §5.3).
+     * <p>The index alone proves nothing: the mark is written before the log is synced, so the disk may hold other entries
+     * than those that were applied. An equal term means that the logs match up to there (Raft §5.3).
      */
     public CompletableFuture<Void> replay() throws IOException {
         RaftLog entries = raftLog();

@@ -1,6 +1,7 @@
 package dev.minos.kv.raft.internal.inbound;
 
 import dev.minos.kv.internal.support.Daemons;
+import dev.minos.kv.internal.support.Internals;
 import dev.minos.kv.raft.internal.transport.Observers;
 import java.io.IOException;
 import java.util.List;
@@ -48,6 +49,12 @@ final class AppendReceiver {
         CompletableFuture<AppendEntriesReplyProto> reply = ((RaftServerAsynchronousProtocol) division)
                 .appendEntriesAsync(news)
                 .thenApply(group.strain()::mark);
+        if (replaces && division.getRaftLog().contains(TermIndex.valueOf(news.getEntries(0)))) {
+            // With the changes of members among the old entries, Ratis has dropped those among the new ones.
+            synchronized (division) {
+                Internals.call(Internals.field(division, "state"), "updateConfiguration", news.getEntriesList());
+            }
+        }
         if (isCurrent) {
             candidacy.appended(request.getInitializing());
         }

@@ -4,6 +4,7 @@ import static dev.minos.kv.raft.PlainRatis.GROUP;
 import static dev.minos.kv.raft.PlainRatis.PATIENCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.raft.PlainCounter;
@@ -218,8 +219,27 @@ final class RatisFindingsIT {
     }
 
     @Test
+    void aChangeOfMembersThatReplacesAnEntryIsIgnored() throws Exception {
+        try (PlainRatis ratis = new PlainRatis(directory, settings)) {
+            Division follower = ratis.follower("b");
+            RaftServer server = follower.getRaftServer();
+            server.appendEntries(append(1, -1).addEntries(firstEntry(1)).build());
+            LogEntryProto change =
+                    members(0, "a", "b", "c", "d").toBuilder().setTerm(2).build();
+            int before = members(follower, RaftPeerRole.FOLLOWER).size();
+
+            server.appendEntries(append(2, -1).addEntries(change).build());
+
+            assertEquals(change, follower.getRaftLog().get(0));
+            assertEquals(before, members(follower, RaftPeerRole.FOLLOWER).size());
+            assertNotEquals(4, before);
+        }
+    }
+
+    @Test
     void theFlushIndexCountsEntriesThatHaveBeenReplaced() throws Exception {
         CompletableFuture<Void> disk = new CompletableFuture<>();
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(settings, false);
         try (PlainRatis ratis = new PlainRatis(directory, settings)) {
             Division follower = ratis.follower("b");
             RaftServer server = follower.getRaftServer();
