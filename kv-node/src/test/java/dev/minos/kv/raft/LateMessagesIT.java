@@ -13,6 +13,9 @@ import dev.minos.kv.internal.cluster.Envelopes;
 import dev.minos.kv.raft.internal.transport.PeerStream;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -68,6 +71,9 @@ final class LateMessagesIT {
     private final ClusterIdentity identity = ClusterIdentity.inMemory("n1", "");
     private TestCluster cluster;
     private ManagedChannel channel;
+    /** Keeps n1's port open, since a follower campaigns at once when its leader's process has ended. */
+    private ServerSocket leaderPort;
+
     private Path snapshot;
     /** Of n3's log. */
     private TermIndex last;
@@ -87,6 +93,8 @@ final class LateMessagesIT {
         cluster.awaitStale("n1", "missed", "1");
         assertEquals(200, cluster.send("n1", "POST", "/snapshot", "").statusCode());
         cluster.stop(List.of("n1", "n2"));
+        URI leader = URI.create("//" + cluster.node("n1").raft);
+        leaderPort = new ServerSocket(leader.getPort(), 1000, InetAddress.getByName(leader.getHost()));
         cluster.launch("n3");
         cluster.await("n3 to serve", () -> cluster.status("n3").contains("\"members\""));
         last = TermIndex.valueOf(number(TERM, "/status"), number(LAST, "/metrics"));
@@ -98,7 +106,10 @@ final class LateMessagesIT {
     }
 
     @AfterEach
-    void stop() throws InterruptedException {
+    void stop() throws IOException, InterruptedException {
+        if (leaderPort != null) {
+            leaderPort.close();
+        }
         if (channel != null) {
             channel.shutdownNow();
         }

@@ -177,7 +177,7 @@ final class StuckJoinIT {
             // The first sync passes the check of the removal, which then needs this disk to leave its joint phase.
             cluster.rules(absent, "PUT", "/disk", "{\"point\":\"log-sync\",\"action\":\"block\",\"after\":1}");
             post(cluster, first, "/remove", "{\"id\":\"" + replaced + "\"}");
-            cluster.await("the joint configuration", () -> cluster.log(replaced).contains("old=peers"));
+            cluster.await("the joint configuration", () -> cluster.log(absent).contains("old=peers"));
             cluster.kill(first);
             cluster.kill(absent);
             cluster.kill(replaced);
