@@ -81,7 +81,7 @@ public final class PeerAddresses {
                 && !peer.getAdminAddress().equals(returned.get(peer.getId().toString()));
     }
 
-    /** Finds a member at a former address, for a cluster that moved back as a whole and so has no leader. It blocks. */
+    /** Finds a member at a former address, for a cluster that moved back as a whole. It blocks. */
     public void lookFor(RaftPeer peer, @Nullable Tls tls) {
         Peer known = peers.get(peer.getId().toString());
         if (known != null

@@ -30,6 +30,8 @@ public final class AddressTracker extends Chore {
     private final KvGroup group;
     private final PeerAddresses addresses;
     private final @Nullable Tls tls;
+    /** The last term in which the members were looked for while it had a leader. */
+    private long searchedTerm = -1;
 
     @SuppressWarnings("unchecked") // The type of the field.
     public AddressTracker(RaftServer server, KvGroup group, PeerAddresses addresses, @Nullable Tls tls) {
@@ -53,9 +55,16 @@ public final class AddressTracker extends Chore {
 
     @Override
     protected void look() {
+        // A member that is back at a former address can win an election before anyone has found it there.
+        long term = group.term();
+        boolean hasLeader = group.leader() != null;
+        boolean searches = !hasLeader || term != searchedTerm;
+        if (hasLeader) {
+            searchedTerm = term;
+        }
         for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
             for (RaftPeer peer : group.division().getRaftConf().getCurrentPeers(role)) {
-                if (group.leader() == null) {
+                if (searches) {
                     addresses.lookFor(peer, tls);
                 }
                 String address = addresses.raft(peer);
