@@ -250,9 +250,13 @@ public final class PlanRunner {
                     || injector.areAllNodesDown();
             if (await(isDue) && await(System.nanoTime() + trigger.delay().toNanos())) {
                 beforehand.accept(step.fault());
-                named = named.isEmpty() ? injector.nodes().subList(0, 1) : named;
-                hold(inject(new FaultLog.Armed(trigger, armedNanos, named.get(0))));
+                hold(injectAtEarlierNode(trigger, armedNanos, named));
             }
+        }
+
+        private Injection injectAtEarlierNode(Trigger trigger, long armedNanos, List<String> earlier) {
+            named = earlier.isEmpty() ? injector.nodes().subList(0, 1) : earlier;
+            return inject(new FaultLog.Armed(trigger, armedNanos, named.get(0)));
         }
 
         private void strikeOn(Trigger trigger) {
@@ -270,20 +274,24 @@ public final class PlanRunner {
                 do {
                     it = watch.await(Duration.ofNanos(GLANCE_NANOS));
                 } while (it == null && System.nanoTime() - deadline < 0 && !isStopped());
-                if (it == null && !isStopped()) {
+                if (isStopped()) {
+                    return;
+                } else if (it == null && trigger.strikesAnyway()) {
+                    injection = injectAtEarlierNode(trigger, armedNanos, earlier);
+                } else if (it == null) {
                     throw new CannotInjectException("the event never came ("
                             + (limit.equals(trigger.limit()) || bounds.phase() == null
                                     ? "waited " + Durations.text(limit)
                                     : "the fault phase ended")
                             + ")");
-                }
-                if (it == null || !await(System.nanoTime() + trigger.delay().toNanos())) {
+                } else if (await(System.nanoTime() + trigger.delay().toNanos())) {
+                    named = Stream.concat(Stream.of(it), earlier.stream())
+                            .distinct()
+                            .toList();
+                    injection = inject(new FaultLog.Armed(trigger, armedNanos, it));
+                } else {
                     return;
                 }
-                named = Stream.concat(Stream.of(it), earlier.stream())
-                        .distinct()
-                        .toList();
-                injection = inject(new FaultLog.Armed(trigger, armedNanos, it));
             } catch (CannotInjectException e) {
                 injector.skip(
                         step.fault(), String.valueOf(e.getMessage()), new FaultLog.Armed(trigger, armedNanos, null));

@@ -20,20 +20,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event for which a fault waits, written as {@code EVENT [after DELAY] [within LIMIT]}.
+ * The event for which a fault waits, written as {@code EVENT [after DELAY] [within LIMIT [or anyway]]}.
  *
  * @param argument the regular expression of {@code log}, the operation, glob and context of {@code file}, or {@code received}
  *     for a {@code snapshot} that the node gets from another, or the number of a {@code write}; otherwise empty
  * @param delay from the event to the fault
  * @param limit how long the event is awaited; null for as long as the fault phase lasts
+ * @param strikesAnyway whether the fault strikes at the limit if the event has not come, instead of being skipped
  */
 public record Trigger(
         Event event,
         String argument,
         Duration delay,
-        @Nullable Duration limit) {
-    private static final Pattern TEXT =
-            Pattern.compile("(\\S*)(.*?)(?:\\s+after\\s+(\\d\\S*))?(?:\\s+within\\s+(\\d\\S*))?", Pattern.DOTALL);
+        @Nullable Duration limit,
+        boolean strikesAnyway) {
+    private static final Pattern TEXT = Pattern.compile(
+            "(\\S*)(.*?)(?:\\s+after\\s+(\\d\\S*))?(?:\\s+within\\s+(\\d\\S*)(\\s+or\\s+anyway)?)?", Pattern.DOTALL);
 
     /** What can happen at a node. */
     public enum Event {
@@ -68,6 +70,11 @@ public record Trigger(
         Predicate<String> unused = matcher(event, argument);
     }
 
+    /** A trigger whose step is skipped if the event does not come. */
+    public Trigger(Event event, String argument, Duration delay, @Nullable Duration limit) {
+        this(event, argument, delay, limit, false);
+    }
+
     /** Reads {@link #text}; an {@link IllegalArgumentException} says what was expected. */
     public static Trigger parse(String text) {
         Matcher parts = TEXT.matcher(text.strip());
@@ -80,14 +87,15 @@ public record Trigger(
                 Event.values()[events.indexOf(parts.group(1))],
                 parts.group(2).strip(),
                 parts.group(3) == null ? Duration.ZERO : Durations.parse(parts.group(3)),
-                parts.group(4) == null ? null : Durations.parse(parts.group(4)));
+                parts.group(4) == null ? null : Durations.parse(parts.group(4)),
+                parts.group(5) != null);
     }
 
     public String text() {
         return event.text()
                 + (argument.isEmpty() ? "" : " " + argument)
                 + (delay.isZero() ? "" : " after " + Durations.text(delay))
-                + (limit == null ? "" : " within " + Durations.text(limit));
+                + (limit == null ? "" : " within " + Durations.text(limit) + (strikesAnyway ? " or anyway" : ""));
     }
 
     /** The N of {@code write N}, which fires at its limit too; 0 for any other trigger. */

@@ -63,6 +63,7 @@ final class AdaptivePlanTest {
                 "on file chmod:",
                 "on restart soon:",
                 "on restart within 0s:",
+                "on restart or anyway:",
                 "until 0 writes within 1s:",
                 "until 5 writes:")) {
             assertThrows(

@@ -128,6 +128,38 @@ class PlanRunnerIT {
     }
 
     @Test
+    void aStepThatStrikesAnywayKeepsTheNodeOfTheTriggerBeforeAndTheChainGoesOn() {
+        injector.observe(new Events() {
+            @Override
+            public Watch watch(Trigger trigger) {
+                return new Watch() {
+                    @Override
+                    public @Nullable String await(Duration patience) {
+                        return trigger.event() == Trigger.Event.LEADER ? "n3" : null;
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+            }
+        });
+        List<String> lines = List.of(
+                "0s +3000s on election within 20ms or anyway: isolate it",
+                "instead 0s +3000s on leader within 20ms or anyway: pause it",
+                "instead 0s +3000s on new-leader after 3000s within 20ms or anyway: isolate it",
+                "instead 0s +10ms pause other-2");
+        assertEquals(lines, Plan.parse(lines).lines());
+        new PlanRunner(injector, 1, over::get).follow(Plan.parse(lines));
+        assertEquals(
+                List.of("isolate n1", "isolate n3", "pause n2", "pause n3"),
+                entries.stream()
+                        .filter(entry -> entry.phase() == FaultLog.Phase.HEALED)
+                        .map(FaultLog.Entry::fault)
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     void overlappingStepsAreInForceTogetherAndTheLogReplaysThem() throws IOException {
         Plan plan = Plan.parse(List.of("0s +3s isolate leader", "500ms +2s kill n1", "1s +1s pause n3"));
         new PlanRunner(injector, 1, over::get).follow(plan);

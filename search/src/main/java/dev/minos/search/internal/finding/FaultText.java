@@ -140,6 +140,7 @@ public final class FaultText {
         } else if (on != null) {
             String event = (on.event().text() + " " + on.argument()).strip();
             start += (on.delay().isZero() ? "at" : time(on.delay()) + " after") + " the event '" + event + "', ";
+            start += on.strikesAnyway() && on.limit() != null ? "or after " + time(on.limit()) + " without it, " : "";
         }
         Plan.Until until = step.until();
         String writes =
