@@ -132,7 +132,7 @@ final class ArchitectureTest {
             "scenario.internal.reuse",
             // The search ends the faults of an episode whose store has stalled.
             "scenario.internal.client.RunState",
-            "scenario.internal.client.WriteGaps",
+            "scenario.internal.verdict.MajorityHealth",
             // The search varies keys and values, and fitting keeps them within a store's limits.
             "scenario.internal.data",
             // The search draws from the ranges that the parser declares.

@@ -80,9 +80,9 @@ final class SearchIT {
         Path first = directory.resolve("first");
         String failing = search + "--nodes 2 --faults pause --stop-at-violation --replays 1 --out " + first;
         String said = minos(1, failing, "Finding 1: linearizability violation", "reproduced in 1 of 1 replay");
-        assertTrue(said.matches("(?s).*\nNew: linearizability violation[^\n]*\nreport [^\n]*\n"), said);
-        assertTrue(said.matches("(?s).*\n  replay +(\\S+=\\S+ )?minos replay .*"), said);
-        Matcher replay = Pattern.compile("  run +(?:\\S+=\\S+ )?minos (run .*)").matcher(said);
+        Matcher replay = Pattern.compile(
+                        "\ncovered .*\nreport .*\nnext +(?:\\S+=\\S+ )?minos (replay \\S+) --times 3\n$")
+                .matcher(said);
         assertTrue(replay.find(), said);
         minos(1, replay.group(1) + " --out " + directory.resolve("replay"), "Linearizability violation");
 

@@ -8,7 +8,8 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.strategy.Combinations;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,11 @@ final class JepsenNemesis {
         ClusterSettings cluster = new ClusterSettings(NODES, Map.of(), Set.of());
         for (long episode = 1; ; episode++) {
             Generator.Episode drawn = generator.episode(
-                    episode, cluster, Generator.USUAL_FAILOVER, Duration.ZERO, Combinations.rounds(1));
+                    episode,
+                    cluster,
+                    Generator.USUAL_FAILOVER,
+                    Duration.ZERO,
+                    any -> new Strategy.Draft(TrafficProfile.USUAL, List.of()));
             if (drawn.workload().equals(repertoire.mainWorkload())) {
                 return ScenarioBuilder.of(drawn.scenario(), draft -> {
                     draft.name = "test-" + number;

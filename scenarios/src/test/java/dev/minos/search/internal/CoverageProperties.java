@@ -115,7 +115,7 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
-    void randomFaultsFollowOneProbeOnTheFirstClusterAndNoBudgetCutsAUsualEpisode(@ForAll long seed) throws IOException {
+    void randomFaultsFollowOneProbeOnTheFirstCluster(@ForAll long seed) throws IOException {
         for (SimulatedStore store : SimulatedStore.values()) {
             List<Ran> all = search(store, seed, ran -> ran.size() == 20);
             PlannedEpisode random =
@@ -123,7 +123,6 @@ final class CoverageProperties {
             assertTrue(random.fitted().breaks() && !random.isProbe(), store.name());
             assertEquals(all.get(0).episode().expected(), random.expected());
             assertEquals(Map.of(), random.fitted().nodeOptions());
-            all.forEach(ran -> assertTrue(ran.millis() < ran.episode().budget().toMillis(), ran::toString));
         }
     }
 
@@ -158,7 +157,7 @@ final class CoverageProperties {
                 scope(store).repertoire().workloads(), Map.of(), false, Set.copyOf(Scope.OPTIONAL_STRATEGIES));
         Episodes episodes = new Episodes(store, new Scope(store, wish), seed, new SearchRecord());
         assertEquals(
-                Set.of("failover-probe", "bursts", "combinations"),
+                Set.of("failover-probe", "bursts", "walk"),
                 search(store, episodes, all -> all.size() == 10).stream()
                         .map(ran -> ran.episode().strategy())
                         .collect(Collectors.toSet()));

@@ -41,7 +41,7 @@ final class CoverageRatesTest {
                 new Tendency(
                         "main faults", CoverageRatesTest::registersAndTransactionsMeetTheMainFaultsWithin25Episodes),
                 new Tendency("every pair", CoverageRatesTest::aLightStoreGetsEveryPairInTenMinutes),
-                new Tendency("every fault", CoverageRatesTest::everyFaultRunsEarlyAndChainsKeepMuchOfTheTime),
+                new Tendency("every fault", CoverageRatesTest::everyFaultRunsEarlyAndElectionsKeepMuchOfTheTime),
                 new Tendency("staleness bound", CoverageRatesTest::aNodeIsSoonAwayForLongerThanAClaimedStalenessBound),
                 new Tendency("large values", CoverageRatesTest::largeValuesAndLongTransactionsMeetRestarts),
                 new Tendency(
@@ -54,8 +54,8 @@ final class CoverageRatesTest {
 
     private static void registersAndTransactionsMeetTheMainFaultsWithin25Episodes(long seed) throws IOException {
         for (SimulatedStore store : SimulatedStore.values()) {
-            // The opening with replication comes before these.
-            Predicate<Ran> isOther = ran -> !ran.episode().strategy().equals("replication");
+            // The opening with walks comes before these.
+            Predicate<Ran> isOther = ran -> !ran.episode().strategy().equals("walk");
             Predicate<List<Ran>> isOver = all -> all.stream().filter(isOther).count() == 25;
             List<List<String>> met =
                     search(store, seed, isOver).stream().flatMap(Ran::pairs).toList();
@@ -86,7 +86,7 @@ final class CoverageRatesTest {
         }
     }
 
-    private static void everyFaultRunsEarlyAndChainsKeepMuchOfTheTime(long seed) throws IOException {
+    private static void everyFaultRunsEarlyAndElectionsKeepMuchOfTheTime(long seed) throws IOException {
         SimulatedStore store = SimulatedStore.LIGHT_RAFT;
         List<Ran> all = minutes(10, store, seed);
         List<List<String>> early = minutes(4, store, seed).stream()
@@ -99,7 +99,8 @@ final class CoverageRatesTest {
         }
         assertTrue(early.stream()
                 .anyMatch(verbs -> Collections.indexOfSubList(verbs, List.of("admin", "unsync-drop")) == 0));
-        assertTrue(millis(all, ran -> ran.episode().aimsAtElections()) > 0.33 * millis(all, any -> true));
+        assertTrue(millis(all, ran -> ran.episode().drawn().draft().traffic() == TrafficProfile.SPREAD)
+                > 0.33 * millis(all, any -> true));
         assertTrue(
                 millis(all, ran -> ran.episode().author() instanceof Lag) < 0.1 * millis(all, any -> true),
                 "no node receives a snapshot");

@@ -41,6 +41,7 @@ final class FaultLanguageTest {
     /** Each reason follows a regular expression for the features that no search draws. */
     private static final Map<String, String> NEVER = Map.of(
             "SAVE|RESTORE", "No store promises to survive a node that returns with an old copy of its files.",
+            "Event.LOG", "Only the store's author knows which of its lines mark a moment that matters.",
             "ADD", "It needs a spare node, and the healing of 'remove' adds a member too.",
             "Nice|Memory", "Neither can be undone in the user namespace that the disks need.",
             "DiskFault.(glob|seed)|PowerFault.glob|Faulty.glob",
@@ -56,6 +57,7 @@ final class FaultLanguageTest {
     private static final Map<String, String> ON_ONE_NODE = Map.of(
             "Partition|Split|Isolate|LinkFault|LinkPattern|Ramp|Flaky|Trouble", "It needs a link.",
             "Event.(LEADER|CATCH_UP)|Role.MAJORITY|Start.AT", "It aims at what the other nodes do meanwhile.",
+            "Event.RESTART|strikesAnyway", "Crash points strike during the recovery of a single node.",
             "DiskFault", "Only a replica can make up for a damaged file.");
 
     @Test

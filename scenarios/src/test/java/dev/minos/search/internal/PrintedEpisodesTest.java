@@ -130,10 +130,7 @@ final class PrintedEpisodesTest {
         private void run(PlannedEpisode next, ClusterUse use) throws IOException {
             text.append("## ")
                     .append(List.of(
-                            next.number(),
-                            next.strategy(),
-                            next.budget(),
-                            next.expected().size()))
+                            next.number(), next.strategy(), next.expected().size()))
                     .append('\n');
             next.parts().forEach(part -> text.append(ScenarioYaml.text(part)));
             if (isDue(next, 13)) {

@@ -29,10 +29,6 @@ final class Calibration {
     private final FailoverProbe probe;
     private final TimeoutTrial trial;
     private StoreProfile profile;
-    private boolean hasProbed;
-
-    /** The stall in a probe whose final checks are still running; otherwise 0. */
-    private long provisional;
 
     /**
      * The least times that an episode allows the store, in milliseconds.
@@ -57,9 +53,7 @@ final class Calibration {
     }
 
     StoreProfile profile() {
-        return provisional == 0 || profile.knowsFailover()
-                ? profile
-                : profile.withTimeout(profile.timeout(), 0, provisional);
+        return profile;
     }
 
     /** Returns the election timeout for the next cluster in milliseconds, or 0 for the store's own. */
@@ -71,18 +65,19 @@ final class Calibration {
         return probe.isDue(context);
     }
 
+    boolean isFirstProbeDue(DrawContext context) {
+        return probe.isDue(context) && !probe.hasEnded();
+    }
+
     boolean isTrialDue(DrawContext context) {
         return trial.isDue(context);
     }
 
-    /** Returns whether the first measurement of the failover is running, or still has to run on the store as it is shipped. */
-    boolean awaitsFailover(DrawContext shipped) {
-        return !hasProbed && provisional == 0 && probe.isPending(shipped);
-    }
-
     /** Returns whether the failover time of the profile holds for this cluster. */
     boolean holdsFor(ClusterUse use, DrawContext shipped) {
-        return use.timeout == profile.timeout() && (use.timeout > 0 || provisional > 0 || !probe.isPending(shipped));
+        // Only a reported leader was surely removed, so any episode shows its failover.
+        boolean isShown = scope.needsFailover() && profile.knowsFailover();
+        return use.timeout == profile.timeout() && (use.timeout > 0 || isShown || !probe.isPending(shipped));
     }
 
     /** A store whose failover time is unknown has stalled only after most of the longest one. */
@@ -99,11 +94,6 @@ final class Calibration {
         if (!use.isOfOneNode() || system.sizes().size() == 1) {
             profile = profile.after(start);
         }
-    }
-
-    /** Takes what the probe has shown as the failover time until it has a verdict. Only a reported leader was surely removed. */
-    void healed(long stall, long length) {
-        provisional = scope.needsFailover() ? probe.provisional(stall, length) : 0;
     }
 
     /** The election timeout of the cluster may be why an episode could not run. */
@@ -128,8 +118,6 @@ final class Calibration {
         if (isTrial && (!hasPassed || changes.size() != 1 || use.episodes > 0)) {
             profile = trial.tried(use.timeout, hasPassed && changes.isEmpty(), profile);
         }
-        provisional = episode.isProbe() ? 0 : provisional;
-        hasProbed |= episode.isProbe() && hasPassed && (profile.knowsFailover() || !scope.needsFailover());
     }
 
     private Observation observe(ClusterUse use, FinishedEpisode finished, @Nullable String gap) {
@@ -140,9 +128,9 @@ final class Calibration {
         long check =
                 hasPassed && finished.episode().fitted().breaks() && use.owner == null ? finished.checkMillis() : 0;
         boolean wasOverloaded = RunVerdict.of(result).isUnknownFromOverload();
+        boolean isUsual = use.settings != null && !use.settings.isRelaxed();
+        long election = isUsual ? trial.plausible(Measurements.election(result.windows(), changes)) : 0;
         if (finished.episode().aimsAtElections()) {
-            boolean isUsual = use.settings != null && !use.settings.isRelaxed();
-            long election = isUsual ? trial.plausible(Measurements.election(result.windows(), changes)) : 0;
             Pace pace =
                     gap != null && result.conclusion() != Conclusion.VIOLATED ? Pace.CHAIN_TOO_FAST : Pace.CHAIN_SUITED;
             return new Observation(restart, check, election, Failover.UNSEEN, pace, wasOverloaded);
@@ -152,6 +140,9 @@ final class Calibration {
                 ? Failover.UNSEEN
                 : Measurements.failover(
                         result, scope.repertoire().reportsLeader() ? changes : null, profile, probe.longest);
-        return new Observation(restart, check, 0, failover, pace, wasOverloaded);
+        Observation seen = new Observation(restart, check, election, failover, pace, wasOverloaded);
+        return election > 0 && !profile.after(seen).knowsFailover()
+                ? seen.withFailover(StoreProfile.failoverAfter(election))
+                : seen;
     }
 }

@@ -29,9 +29,8 @@ record ClusterPicker(
         if (sole.isPresent()) {
             return stage.awaitsRepeat ? use.begin(shipped.cluster(), 0) : use.giveTo(sole.get());
         }
-        Optional<Strategy> light = strategies.light(shipped).filter(any -> use.isLight);
         Strategy owner = use.owner;
-        if (owner != null && light.isEmpty() && keepsItsTurn(owner, use)) {
+        if (owner != null && keepsItsTurn(owner, use)) {
             return use.giveTo(owner);
         }
         ClusterSettings old = use.settings;
@@ -42,9 +41,6 @@ record ClusterPicker(
         if (calibration.isProbeDue(shipped)
                 || (!stage.hasRandomFaults && timeout == 0 && strategies.owesBursts(shipped))) {
             return use.begin(shipped.cluster(), 0);
-        }
-        if (light.isPresent()) {
-            return use.begin(picker.clusterFor(light.get(), number, timeout, calibration.profile()), timeout);
         }
         Optional<Strategy> due = stage.hasRandomFaults && !stage.awaitsRepeat ? dueOwner() : Optional.empty();
         if (due.isPresent()) {
@@ -71,8 +67,7 @@ record ClusterPicker(
         Repertoire repertoire = generator.repertoire();
         // The first cluster also takes the first random faults, so that they wait for no second start.
         boolean canOpen = !stage.hasRandomFaults && !context.faults().isEmpty();
-        boolean isWanted = !use.isLight
-                && strategies.all().stream().anyMatch(one -> scheduler.isUrgent(one, context, use.episodes));
+        boolean isWanted = strategies.all().stream().anyMatch(one -> scheduler.isUrgent(one, context, use.episodes));
         boolean isNeeded = use.episodes == 0
                 || canOpen
                 || isWanted

@@ -22,9 +22,6 @@ final class ClusterUse {
     @Nullable
     Strategy owner;
 
-    /** The job should keep its nodes up, because the restarts of other jobs need the processors. */
-    boolean isLight;
-
     /** So many jobs share the machine. */
     int jobs = 1;
 

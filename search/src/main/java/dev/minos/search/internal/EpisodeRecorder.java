@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Writes the episodes and findings of a search to its directory, and replays the findings. It is thread-safe. */
 final class EpisodeRecorder {
@@ -34,6 +33,7 @@ final class EpisodeRecorder {
     private final Replays replays;
     private final Suspects suspects = new Suspects();
     private long lastNumber;
+    private volatile long longestCheckMillis;
 
     /** The running search. Its methods take no lock. */
     interface Engine {
@@ -63,8 +63,16 @@ final class EpisodeRecorder {
     }
 
     synchronized long nextNumber() {
-        listener.progress(directory.own(), episodes.progress());
         return ++lastNumber;
+    }
+
+    synchronized void showProgress(String activity) {
+        listener.progress(directory.own(), (activity + "  " + episodes.progress()).strip());
+    }
+
+    /** Returns the longest time that an episode has needed outside its faults and the start of its cluster. */
+    Duration longestCheck() {
+        return Duration.ofMillis(longestCheckMillis);
     }
 
     synchronized boolean isSatisfied() {
@@ -85,6 +93,7 @@ final class EpisodeRecorder {
         // The first phase is the start of the cluster.
         Map<String, Long> phases = warm.phaseMillis();
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
+        longestCheckMillis = Math.max(longestCheckMillis, checkMillis);
         FinishedEpisode finished = FinishedEpisode.read(judged, checkMillis);
         RunEvents events = finished.events();
 
@@ -94,7 +103,6 @@ final class EpisodeRecorder {
                 new Entry.Time(events.strikes().size(), phases, engine.elapsed().toMillis());
         recordScope();
         results.forEach(one -> suspects.warn(next.number(), one, listener::line));
-        Stream.ofNullable(result.conditions().saturation()).forEach(limit::learn);
         judged.gatherClusterFiles();
 
         if (!judged.hasFailed()) {
@@ -129,9 +137,6 @@ final class EpisodeRecorder {
     void reproduce(WarmCluster warm, Found found) throws IOException, InterruptedException {
         Replays.Time allowed =
                 found.isNew() ? replays.forNew(engine.left(), episodes.profile()) : replays.forKnown(engine.left());
-        synchronized (this) {
-            listener.progress(directory.own(), allowed.shrinks() ? "shrinking" : "replaying");
-        }
         warm.discard();
         Entry.Finding replayed = replays.run(found, scope.faultNames().contains("slow"), allowed, limit.allowed());
         synchronized (this) {

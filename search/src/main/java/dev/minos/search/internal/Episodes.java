@@ -1,10 +1,8 @@
 package dev.minos.search.internal;
 
-import dev.minos.fault.AdminFault;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.Plan;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.effect.Futility;
 import dev.minos.scenario.Conclusion;
@@ -22,8 +20,6 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Pairs;
-import dev.minos.scenario.internal.generate.SearchParameters.Millis;
-import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
@@ -119,21 +115,6 @@ final class Episodes {
         return strategies.sole().filter(Strategy::isExhausted).isPresent();
     }
 
-    /** Returns whether a job that must keep its nodes up would have work. */
-    synchronized boolean hasLightWork() {
-        return strategies.light(shipped()).isPresent();
-    }
-
-    /** Returns whether a further job would begin with costly restarts only because the failover time is not known yet. */
-    synchronized boolean awaitsFailover() {
-        return profile().isHeavy() && hasLightWork() && calibration.awaitsFailover(shipped());
-    }
-
-    /** The probe's fault has been healed after this length, with this stall of the writes. Its final checks may take much longer. */
-    synchronized void probed(Duration stall, Duration length) {
-        calibration.healed(stall.toMillis(), length.toMillis());
-    }
-
     private DrawContext shipped() {
         return generator.context(ClusterSettings.first(scope.repertoire()), profile());
     }
@@ -142,8 +123,7 @@ final class Episodes {
         DrawContext shipped = shipped();
         ClusterPicker.Stage stage = new ClusterPicker.Stage(hasRandomFaults, regressions.isDue(shipped));
         DrawContext context = generator.context(clusters.choose(number, use, shipped, stage), profile());
-        Strategy author =
-                use.owner != null ? use.owner : picker.next(context, use.timeout, preferred(use, context, shipped));
+        Strategy author = use.owner != null ? use.owner : picker.next(context, use.timeout, preferred(use, context));
         scheduler.began(author);
         if (author.equals(regressions)) {
             // A recorded scenario brings its own cluster and clients.
@@ -172,17 +152,13 @@ final class Episodes {
         }
     }
 
-    private Predicate<Strategy> preferred(ClusterUse use, DrawContext context, DrawContext shipped) {
-        if (calibration.awaitsFailover(shipped)) {
-            // Crashes need no failover time, so they fill the wait for its measurement.
-            return one -> one.goesFirst() || (one.suitsOneNode() && !profile().knowsFailover());
-        }
-        if (!hasRandomFaults && !calibration.isTrialDue(context) && !regressions.isDue(context)) {
+    private Predicate<Strategy> preferred(ClusterUse use, DrawContext context) {
+        if (!hasRandomFaults
+                && !calibration.isFirstProbeDue(context)
+                && !calibration.isTrialDue(context)
+                && !regressions.isDue(context)) {
             Optional<Strategy> opener = strategies.opener(context);
             return one -> opener.equals(Optional.of(one));
-        }
-        if (use.isLight && strategies.light(context).isPresent()) {
-            return one -> one.goesFirst() || one.keepsNodesUp();
         }
         return one -> one.goesFirst() || scheduler.isUrgent(one, context, use.episodes);
     }
@@ -214,16 +190,7 @@ final class Episodes {
         }
         int ofJob = profile().rate() / (profile().isHeavy() ? jobs : 1);
         int rate = drawn.draft().needsFullRate() ? Integer.MAX_VALUE : ofJob;
-        List<Plan.Step> steps = parts.get(0).plan().steps();
-        // The cost leaves out how long the store's own operations take, which is not measured.
-        long operations = steps.stream()
-                .filter(step -> step.fault() instanceof AdminFault)
-                .count();
-        long millis = Share.BUDGET_PER_COST * context.cost(steps)
-                + Millis.LEAST_BUDGET
-                + operations * Millis.BUDGET_PER_OPERATION;
-        Duration budget = !handling.hasBudget() || steps.isEmpty() ? Timing.ENDLESS : Duration.ofMillis(millis);
-        return new PlannedEpisode(author, drawn, Workloads.within(rate, parts), expected, budget);
+        return new PlannedEpisode(author, drawn, Workloads.within(rate, parts), expected);
     }
 
     synchronized void padWithin(ValueLimits found) {
@@ -302,8 +269,7 @@ final class Episodes {
                 finished.crashes(),
                 Duration.ofMillis(ownMillis),
                 result.conclusion() == Conclusion.EXPECTED && gap == null,
-                finished.conclusion(),
-                finished.situations());
+                finished.conclusion());
         scheduler.ended(episode.author(), outcome, RunVerdict.of(result).isUnknownFromOverload());
         return gap;
     }

@@ -43,8 +43,7 @@ final class FailoverProbe implements Strategy.First {
     private static final int NODES_WITHOUT_LEADER = 3;
     private static final int WRITES = 30;
 
-    private static final Handling HANDLING =
-            Handling.USUAL.measuring(Handling.Measures.FAILOVER).withoutBudget();
+    private static final Handling HANDLING = Handling.USUAL.measuring(Handling.Measures.FAILOVER);
 
     final long longest;
     private final SearchedSystem system;
@@ -56,6 +55,7 @@ final class FailoverProbe implements Strategy.First {
     /** So many nodes stopped serving at once when they were removed, while the others went on. */
     private int dispensable;
 
+    private boolean hasEnded;
     private int probes;
     private int drops;
     private long untestedBound;
@@ -76,9 +76,18 @@ final class FailoverProbe implements Strategy.First {
     boolean isPending(DrawContext context) {
         Repertoire offered = context.repertoire();
         int nodes = context.size();
+        if (offered.reportsLeader() && hasEnded && context.profile().knowsFailover()) {
+            // Another episode has shown what the measurement has missed.
+            return false;
+        }
         int needed = offered.reportsLeader() ? 1 : context.profile().knowsFailover() ? NODES_WITHOUT_LEADER : nodes;
         boolean canRemove = offered.removal() != null && (!offered.carriesMessages() || context.aimsAtBusiest());
         return measuring != null || (canRemove && offered.failsOver() && scope.hasSpare(nodes) && probes < needed);
+    }
+
+    /** Returns whether a measurement has run to its end, with or without a result. */
+    boolean hasEnded() {
+        return hasEnded;
     }
 
     @Override
@@ -125,15 +134,6 @@ final class FailoverProbe implements Strategy.First {
         return draft;
     }
 
-    /**
-     * Returns the failover time that a measurement shows once its fault is healed, or 0. A leader that lingers causes no
-     * stall, but its fault then lasts until another is elected.
-     */
-    long provisional(long stall, long length) {
-        long shown = leaderLingers ? Math.max(stall, length * 2 / 3) : stall;
-        return measuring != null && shown >= Millis.LEAST_FAILOVER && shown < IMPATIENT_WAIT / 2 ? shown : 0;
-    }
-
     /** A lease takes seconds to end, so impatient clients would only overload the store with new connections. */
     long clientTimeout(boolean isProbe) {
         boolean mayHaveLease = longest == LONGEST_FAILOVER
@@ -156,6 +156,7 @@ final class FailoverProbe implements Strategy.First {
             return usual;
         }
         measuring = null;
+        hasEnded = true;
         Workload workload = result.scenario().workload();
         untestedBound = workload.readModes().stream()
                 .filter(any -> workload.kind().isOfRegisters())
@@ -167,18 +168,14 @@ final class FailoverProbe implements Strategy.First {
         long stall = first == null ? 0 : first.recovery().stallNanos() / 1_000_000;
         long length = first == null ? 0 : (first.toNanos() - first.fromNanos()) / 1_000_000;
         // Without a reported leader only the stall shows an election, and the longest is that of the leader's loss.
-        long election = changes.isEmpty() ? stall : Measurements.election(result.windows(), changes.subList(0, 1));
-        Observation seen = usual.withElection(changes.isEmpty() && stall < Millis.LEAST_FAILOVER ? 0 : election);
+        Observation seen = changes.isEmpty() ? usual.withElection(stall < Millis.LEAST_FAILOVER ? 0 : stall) : usual;
         boolean wasImpatient = workload.timeout().toMillis() < Millis.PATIENT_CLIENT;
         boolean wasUnserved = length >= IMPATIENT_WAIT && stall > IMPATIENT_WAIT / 2;
         boolean hidesLeader = !scope.repertoire().reportsLeader() && !system.carriesMessages();
-        if (wasImpatient && wasUnserved && !Measurements.hasFailedOver(result)) {
+        if (wasImpatient && wasUnserved && !after.knowsFailover()) {
             needsPatientClients = true;
             probes = 0;
-            return seen.withFailover(new Failover(0, seen.failover().least(), false));
-        } else if (!after.knowsFailover() && result.conclusion() == Conclusion.EXPECTED && !changes.isEmpty()) {
-            // The failover was too quick to count as a stall.
-            return seen.withFailover(Math.max(Millis.LEAST_FAILOVER, election * 3 / 2));
+            return seen.withElection(0).withFailover(Failover.UNSEEN);
         } else if (!wasStarved && changes.isEmpty() && after.failsOver() && scope.needsFailover() && !leaderLingers) {
             leaderLingers = true;
             probes = 0;

@@ -16,16 +16,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One of the search's threads and its cluster. The search's own thread uses only the volatile fields and {@link #watch}. */
+/** One of the search's threads and its cluster. The search's own thread uses only the volatile fields and the methods that look at its episode. */
 final class Job extends ForwardingSystems {
-    /** Faults end with their job or the search, but an episode has at least so long for them. */
-    private static final Duration LEAST_BUDGET = Duration.ofSeconds(3);
-
-    /** The load of one start is no overload to a store that may take so many times as long to recover. */
-    private static final int STARTS_IN_A_LONG_WAIT = 10;
+    /** Faults end with the search, but an episode has at least so long for them. */
+    private static final Duration LEAST_TIME = Duration.ofSeconds(3);
+    /** A store is suspected after so many failover times, beyond the usual time of the final checks and of a start. */
+    private static final int FAILOVERS_OF_A_SUSPICION = 3;
 
     /** Its place among the jobs that may run, from 0. */
     final int index;
@@ -40,13 +40,14 @@ final class Job extends ForwardingSystems {
 
     private final Engine engine;
     private long madeNanos;
-    private int checkSeconds;
+    private long suspected;
     int failuresInARow;
 
     volatile boolean isUp;
     volatile @Nullable PlannedEpisode episode;
     volatile @Nullable SystemUnderTest cluster;
 
+    volatile boolean isReplaying;
     /** Another job has its place, so it ends with its episode. */
     volatile boolean isReplaced;
 
@@ -90,40 +91,42 @@ final class Job extends ForwardingSystems {
     }
 
     /**
-     * A store may refuse all work after an I/O error, so the plan then goes on to its restart.
-     *
-     * @param isLate whether the job or the search is to end
+     * The faults end with the search, or once the store has stopped serving. A store may refuse all work after an I/O
+     * error, though, so the plan then goes on to its restart.
      */
     boolean mustHeal(PlannedEpisode planned, Duration time, boolean isLate) {
         boolean mayBeCut = !planned.isRepeat() || planned.fitted().rounds() > 1;
-        Duration budget = isLate && mayBeCut ? LEAST_BUDGET : planned.budget();
         SystemUnderTest running = cluster;
         boolean hasStalled = warm.running()
-                .filter(state -> planned.hasStalled(state.writeGaps().current()))
+                .filter(state -> planned.hasStalled(state.withoutWrite()))
                 .isPresent();
-        return (hasStalled || time.compareTo(budget) > 0)
+        return mayBeCut
+                && (hasStalled || (isLate && time.compareTo(LEAST_TIME) > 0))
                 && (running == null || !Measurements.hasMetError(running.cluster()));
     }
 
-    /**
-     * Looks at the running episode once a second. Returns how long its final checks have taken so far, or zero if the start
-     * of another cluster could cost it its verdict.
-     */
-    Duration watch(Episodes episodes) {
+    /** Returns the state of the running episode if that has long been waiting for the store, to serve or to converge. */
+    Optional<RunState> waiting(StoreProfile profile) {
+        long usual = Math.max(profile.check(), profile.start()) + FAILOVERS_OF_A_SUSPICION * profile.failover();
+        return warm.running().filter(state -> state.withoutWrite().toMillis() > usual);
+    }
+
+    /** Returns a few words on what it is doing. */
+    String activity() {
         PlannedEpisode running = episode;
-        RunState checking = warm.running().filter(RunState::clientsShallStop).orElse(null);
-        if (running == null || checking == null) {
-            checkSeconds = 0;
-            return Duration.ZERO;
+        String phase = warm.running().map(RunState::phase).orElse("between episodes");
+        return isReplaying ? "reproducing a finding" : running == null ? "starting" : running.strategy() + ": " + phase;
+    }
+
+    /** Says once for each episode that its replicas still differ. */
+    Optional<String> takeSuspicion(StoreProfile profile) {
+        PlannedEpisode running = episode;
+        if (running == null || running.number() == suspected) {
+            return Optional.empty();
         }
-        checkSeconds++;
-        if (running.isProbe()) {
-            Duration length = Duration.ofMillis(checking.phaseMillis().getOrDefault("running", 0L));
-            episodes.probed(checking.writeGaps().longest(), length);
-        }
-        long patience = running.fitted().timing().recoverWithin().toMillis();
-        boolean bearsAStart = checking.hasFailed()
-                || patience > STARTS_IN_A_LONG_WAIT * episodes.profile().start();
-        return Duration.ofSeconds(bearsAStart ? checkSeconds : 0);
+        Optional<String> difference = waiting(profile).map(RunState::difference);
+        suspected = difference.isPresent() ? running.number() : suspected;
+        return difference.map(where -> "episode " + running.number() + ": the replicas still differ (" + where
+                + "); they have " + running.fitted().timing().settleWithin().toSeconds() + " s to converge");
     }
 }

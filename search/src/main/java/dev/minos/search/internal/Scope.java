@@ -26,7 +26,7 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
-import dev.minos.scenario.internal.replication.Replication;
+import dev.minos.scenario.internal.replication.Situation;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.CrashPoints;
@@ -68,7 +68,6 @@ public final class Scope {
             "lag",
             "operations",
             "outages",
-            "replication",
             "single-faults",
             "sweep");
 
@@ -433,6 +432,6 @@ public final class Scope {
                 needsFailover(),
                 wish.onlyCrashPoints(),
                 hasCrashPoints(),
-                needsFailover() ? Replication.reachable(repertoire) : List.of());
+                needsFailover() ? Situation.reachable(repertoire) : List.of());
     }
 }

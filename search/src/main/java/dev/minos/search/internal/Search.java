@@ -49,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 public final class Search {
     /** No episode begins if the start of a cluster would outlast the search by more than this. */
     private static final Duration OVERTIME = Duration.ofSeconds(3);
+    /** The faults end early if final checks as long as the longest so far would outlast the search by more than this. */
+    private static final Duration OVERTIME_OF_CHECKS = Duration.ofSeconds(12);
 
     private final SearchedSystem system;
     private final Settings settings;
@@ -90,7 +92,7 @@ public final class Search {
 
     /** Hears what happens while a search runs. */
     public interface Listener {
-        /** @param activity what goes on if it is not an episode */
+        /** @param activity what the oldest job is doing */
         void progress(SearchRecord search, String activity);
 
         /** @param number among the findings of this search, from 1 */
@@ -190,6 +192,7 @@ public final class Search {
                 MachineUse machine = MachineUse.sample();
                 jobs.forEach(job -> replaceIfWaiting(job, machine));
                 admit(allowedJobs(machine));
+                jobs.stream().findFirst().ifPresent(job -> recorder.showProgress(job.activity()));
             }
         } catch (InterruptedException | RuntimeException e) {
             interrupt();
@@ -202,11 +205,11 @@ public final class Search {
         rethrow(failure.get());
     }
 
-    /** The final checks of a broken store wait for many seconds, in which its place should not be idle. */
+    /** A broken store gets many seconds to recover, in which its place should not be idle. */
     private void replaceIfWaiting(Job job, MachineUse machine) {
-        Duration checking = job.watch(episodes);
-        int replaced = jobs.size() - placed().size();
-        if (limit.mayReplace(checking, episodes.profile(), machine, replaced)) {
+        StoreProfile profile = episodes.profile();
+        job.takeSuspicion(profile).ifPresent(text -> listener.line("suspect  " + text));
+        if (job.waiting(profile).isPresent() && limit.mayReplace(machine, jobs.size())) {
             job.isReplaced = true;
         }
     }
@@ -216,13 +219,13 @@ public final class Search {
     }
 
     private int allowedJobs(MachineUse machine) {
-        StoreProfile profile = episodes.profile();
-        limit.learnRestart(machine.cores(), profile, episodes.hasLightWork());
         int started = (int) placed().stream().filter(job -> job.isUp).count();
-        int allowed = limit.learn(machine, Math.max(1, placed().size()), started);
-        boolean waits =
-                episodes.awaitsFailover() && engine.elapsed().toMillis() < profile.start() + Millis.WAIT_FOR_FAILOVER;
-        return hasStarted && !waits ? allowed : 1;
+        int allowed = limit.learn(
+                machine,
+                Math.max(1, placed().size()),
+                started,
+                episodes.profile().isHeavy());
+        return hasStarted ? allowed : 1;
     }
 
     private static void rethrow(@Nullable Throwable cause) throws IOException {
@@ -252,11 +255,15 @@ public final class Search {
     private boolean isOver() {
         boolean isLate =
                 engine.left().plus(OVERTIME).toMillis() < episodes.profile().start();
-        return interrupted || engine.left().isNegative() || isLate || episodes.areExhausted() || recorder.isSatisfied();
+        return interrupted || isTimeUp() || isLate || episodes.areExhausted() || recorder.isSatisfied();
+    }
+
+    private boolean isTimeUp() {
+        Duration left = engine.left();
+        return left.isNegative() || left.plus(OVERTIME_OF_CHECKS).compareTo(recorder.longestCheck()) < 0;
     }
 
     private void episode(Job job) throws IOException, InterruptedException {
-        job.use.isLight = !limit.mayRestart(job.index);
         job.use.jobs = Math.max(1, placed().size());
         PlannedEpisode next = episodes.next(recorder.nextNumber(), job.use);
         if (job.use.owner != null && job.use.episodes == 0 && !job.warm.hasUnjudgedFailure()) {
@@ -300,8 +307,7 @@ public final class Search {
         List<RunResult> results;
         try {
             job.episode = next;
-            job.warm.limit(
-                    time -> job.mustHeal(next, time, engine.left().isNegative() || job.index >= limit.allowed()));
+            job.warm.limit(time -> job.mustHeal(next, time, isTimeUp()));
             job.warm.prepareFor(next.expected());
             results = job.warm.run(
                     next.fitted(), next.parts().subList(1, next.parts().size()), run);
@@ -322,7 +328,9 @@ public final class Search {
         }
 
         for (int i = 0; i < found.size() && settings.replays() > 0 && (i == 0 || !isOver()); i++) {
+            job.isReplaying = true;
             recorder.reproduce(job.warm, found.get(i));
+            job.isReplaying = false;
         }
         return hasPassed;
     }

@@ -4,10 +4,9 @@ import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Pairs;
 import dev.minos.scenario.internal.generate.Strategy;
-import dev.minos.scenario.internal.replication.Replication;
+import dev.minos.scenario.internal.replication.Walk;
 import dev.minos.scenario.internal.strategy.Bursts;
 import dev.minos.scenario.internal.strategy.Chains;
-import dev.minos.scenario.internal.strategy.Combinations;
 import dev.minos.scenario.internal.strategy.Contention;
 import dev.minos.scenario.internal.strategy.CrashPoints;
 import dev.minos.scenario.internal.strategy.DiskErrors;
@@ -50,7 +49,7 @@ final class Strategies {
         Stream.of(
                         new Repeat(),
                         bursts,
-                        new Replication(),
+                        new Walk(),
                         new Outages(),
                         new SingleFaults(),
                         new Operations(scope.crashRules().operations()),
@@ -59,7 +58,6 @@ final class Strategies {
                         sweep,
                         crashPoints,
                         new DiskErrors(scope.crashRules().operations()),
-                        new Combinations(),
                         new Contention(),
                         new Upgrades(scope.upgrades()))
                 .filter(scope::includes)
@@ -75,13 +73,6 @@ final class Strategies {
     Optional<Strategy> opener(DrawContext context) {
         return all.stream()
                 .filter(one -> one.opens(context) && one.share(context) > 0)
-                .findFirst();
-    }
-
-    /** Returns the strategy for a job that must keep its nodes up. */
-    Optional<Strategy> light(DrawContext context) {
-        return all.stream()
-                .filter(one -> one.keepsNodesUp() && one.share(context) > 0)
                 .findFirst();
     }
 

@@ -57,12 +57,6 @@ final class StrategyPicker {
         return generator.cluster(number, timeout, profile, requirements(first, nodes, profile));
     }
 
-    /** Draws a cluster for this strategy, whether or not it is its turn. */
-    ClusterSettings clusterFor(Strategy strategy, long number, long timeout, StoreProfile profile) {
-        int nodes = generator.repertoire().sizes().get(0);
-        return generator.cluster(number, timeout, profile, requirements(strategy, nodes, profile));
-    }
-
     /** Picks a strategy, a preferred one if any can run. A strategy with more to do on another cluster waits for that. */
     Strategy next(DrawContext context, long timeout, Predicate<Strategy> isPreferred) {
         int usual = generator.repertoire().sizes().get(0);

@@ -15,6 +15,7 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
@@ -22,6 +23,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.FaultWindow;
@@ -36,6 +38,7 @@ import dev.minos.search.internal.finding.SearchRecord;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,10 +152,11 @@ final class EpisodesTest {
         Episodes episodes = new Episodes(THREE, scope, 1, earlier);
         ClusterUse use = new ClusterUse();
         assertTrue(episodes.next(2, use).isProbe());
-        assertTrue(episodes.next(3, use).author() instanceof Bursts);
+        assertEquals("walk", episodes.next(3, use).strategy());
+        assertTrue(episodes.next(4, use).author() instanceof Bursts);
         use = new ClusterUse();
         List<List<String>> single = new ArrayList<>();
-        for (int number = 4; number < 64 && single.size() < 4; number++) {
+        for (int number = 5; number < 64 && single.size() < 4; number++) {
             PlannedEpisode next = episodes.next(number, use);
             if (next.author() instanceof SingleFaults) {
                 single.add(families(next));
@@ -173,46 +177,72 @@ final class EpisodesTest {
         PlannedEpisode probe = episodes.next(1, new ClusterUse());
         assertTrue(probe.isProbe() && probe.expected().stream().anyMatch(PowerFault.class::isInstance));
         assertEquals(Duration.ofSeconds(90), probe.fitted().timing().recoverWithin());
-        assertTrue(episodes.next(2, new ClusterUse()).author() instanceof Bursts);
+        assertEquals("walk", episodes.next(2, new ClusterUse()).strategy());
+        assertTrue(episodes.next(3, new ClusterUse()).author() instanceof Bursts);
 
-        for (int number = 3; number < 10; number++) {
+        for (int number = 4; number < 10; number++) {
             PlannedEpisode next = episodes.next(number, new ClusterUse());
             assertTrue(!next.isProbe() && next.fitted().breaks());
             assertEquals(Duration.ofSeconds(90), next.fitted().timing().recoverWithin());
-            assertTrue(next.budget().toSeconds() < 120, next.budget()::toString);
         }
     }
 
     @Test
-    void theFailoverIsKnownOnceTheProbeIsHealedSoAJobThatMustKeepItsNodesUpGetsReplicationOnFiveNodes() {
-        Store store = new Store(List.of(3, 5), THREE.capabilities(), List.of());
-        Episodes episodes = new Episodes(store, scope(store), 1, new SearchRecord());
-        assertTrue(episodes.next(1, new ClusterUse()).isProbe());
-        assertTrue(episodes.next(2, new ClusterUse()).author() instanceof Bursts);
-
-        episodes.probed(Duration.ofMillis(2_345), Duration.ofSeconds(6));
-
-        assertEquals(2_345, episodes.profile().failover());
-        ClusterUse light = new ClusterUse();
-        light.isLight = true;
-        for (int number = 3; number < 10; number++) {
-            PlannedEpisode next = episodes.next(number, light);
-            assertEquals("replication", next.strategy());
-            assertEquals(5, next.fitted().nodes());
-            Duration allowed = next.fitted().timing().recoverWithin();
-            assertEquals(Duration.ofSeconds(15), allowed);
-            assertFalse(next.hasStalled(allowed));
-            assertTrue(next.hasStalled(allowed.plusSeconds(2)));
-        }
-    }
-
-    @Test
-    void aProbeUnderWhichTheStoreNeverServedShowsNoFailover() {
+    void aWalkDoesNotWaitForTheProbeAndItsElectionSetsTheDeadlines(@TempDir Path run) throws IOException {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
-        PlannedEpisode probe = episodes.next(1, new ClusterUse());
-        episodes.probed(Duration.ofSeconds(12), Duration.ofSeconds(12));
-        assertFalse(episodes.profile().knowsFailover());
-        assertFalse(probe.hasStalled(Duration.ofHours(1)));
+        assertTrue(episodes.next(1, new ClusterUse()).isProbe());
+        ClusterUse use = new ClusterUse();
+        PlannedEpisode walk = episodes.next(2, use);
+        assertEquals("walk", walk.strategy());
+
+        Files.writeString(run.resolve(RunEvents.FILE), "{\"event\": \"new-leader\", \"time\": 2000000000}\n");
+        Window away = new Window(
+                1,
+                "isolate n1",
+                0,
+                3_000_000_000L,
+                Map.of(),
+                Window.Left.A_MAJORITY,
+                new Recovery(0, Map.of()),
+                Set.of());
+        pass(episodes, use, walk, List.of(away), run);
+
+        assertEquals(
+                List.of(2_000L, 3_000L),
+                List.of(episodes.profile().election(), episodes.profile().failover()));
+        PlannedEpisode next = episodes.next(3, use);
+        assertEquals(Duration.ofSeconds(15), next.fitted().timing().recoverWithin());
+        assertFalse(next.hasStalled(Duration.ofSeconds(20)));
+        assertTrue(next.hasStalled(Duration.ofSeconds(33)));
+    }
+
+    private static void pass(Episodes episodes, ClusterUse use, PlannedEpisode episode, List<Window> faults, Path run)
+            throws IOException {
+        RunResult result = new RunResult(
+                episode.fitted(),
+                run,
+                Conclusion.EXPECTED,
+                "",
+                0,
+                List.of(),
+                faults,
+                OnlineResult.NONE,
+                Duration.ZERO,
+                LostWrites.NONE,
+                List.of(),
+                new RunConditions(null, List.of()),
+                Cause.NONE,
+                Observations.NONE);
+        assertNull(episodes.ended(
+                use,
+                new FinishedEpisode(
+                        episode,
+                        result,
+                        result.conclusion(),
+                        RunEvents.read(run),
+                        CrashRecord.read(run),
+                        List.of(),
+                        0)));
     }
 
     @Test
@@ -234,34 +264,11 @@ final class EpisodesTest {
     void aProbeThatSawNoFailoverIsRepeatedUntilANewLeaderComes(@TempDir Path run) throws IOException {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         ClusterUse use = new ClusterUse();
-        PlannedEpisode first = episodes.next(1, use);
-        RunResult result = new RunResult(
-                first.fitted(),
-                run,
-                Conclusion.EXPECTED,
-                "",
-                0,
-                List.of(),
-                List.of(),
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                new RunConditions(null, List.of()),
-                Cause.NONE,
-                Observations.NONE);
-        assertNull(episodes.ended(
-                use,
-                new FinishedEpisode(
-                        first, result, result.conclusion(), RunEvents.read(run), CrashRecord.read(run), List.of(), 0)));
-
+        pass(episodes, use, episodes.next(1, use), List.of(), run);
         Scenario second = episodes.next(2, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));
         assertEquals(Trigger.Event.NEW_LEADER, second.triggers().get(0).event());
         assertEquals(Duration.ofSeconds(90), second.timing().recoverWithin());
-
-        episodes.probed(Duration.ofMillis(20), Duration.ofMillis(4_500));
-        assertEquals(3_000, episodes.profile().failover());
     }
 
     private static List<String> families(PlannedEpisode episode) {

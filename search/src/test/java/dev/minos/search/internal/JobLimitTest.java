@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Saturation;
-import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +13,7 @@ final class JobLimitTest {
     private static final long GIB = 1L << 30;
 
     private JobLimit limit = new JobLimit(1, 256, true);
+    private boolean isHeavy;
 
     /** Simulates jobs whose clusters take so long to start, and returns how many run at the end. */
     private int simulate(int cores, long gibibytes, double coresOfAJob, int startSeconds, int seconds) {
@@ -26,7 +24,10 @@ final class JobLimitTest {
             started = starting == 0 || starting > startSeconds ? running : started;
             double utilization = Math.min(1, running * coresOfAJob / cores);
             limit.learn(
-                    new MachineUse(cores, utilization, running * GIB, (gibibytes - running) * GIB), running, started);
+                    new MachineUse(cores, utilization, running * GIB, (gibibytes - running) * GIB),
+                    running,
+                    started,
+                    isHeavy);
         }
         return limit.allowed();
     }
@@ -45,51 +46,25 @@ final class JobLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 5500, 2400, 1", "2, 5500, 30000, 4", "2, 0, 1200, 4", "32, 5500, 2400, 17"})
-    void idleProcessorsAdmitOnlyAsManyJobsAsCanRestartAtOnce(int cores, long cpuMillis, long failover, int jobs) {
-        limit.learnRestart(cores, profile(cpuMillis, failover), false);
-        assertEquals(jobs, simulate(cores, 256, 0.4, 1, 120));
-    }
-
-    private static StoreProfile profile(long cpuMillis, long failover) {
-        return StoreProfile.assumed(failover, 0, 0).after(new StoreProfile.Start(1, cpuMillis));
-    }
-
-    @Test
-    void workThatKeepsTheNodesUpAdmitsAJobForEachCoreButNotItsRestarts() {
-        limit.learnRestart(2, profile(5_500, 2_400), true);
-        assertEquals(2, simulate(2, 256, 0.4, 1, 120));
-        assertTrue(limit.mayRestart(0));
-        assertFalse(limit.mayRestart(1));
-    }
-
-    @Test
-    void aCostlierStartEndsTheJobsThatWereAddedButNotThoseOfTheUser() {
-        limit = new JobLimit(2, 256, true);
-        assertEquals(4, simulate(2, 24, 0.4, 1, 60));
-        limit.learnRestart(2, profile(9_000, 1_200), false);
-        assertEquals(2, limit.allowed());
+    @CsvSource({"1, 1, 1", "2, 1, 1", "2, 3, 3", "32, 1, 16"})
+    void aHeavyStoreGetsOneJobForTwoCoresUnlessTheUserAsksForMore(int cores, int asked, int jobs) {
+        limit = new JobLimit(asked, 256, true);
+        isHeavy = true;
+        assertEquals(jobs, simulate(cores, 256, 0.1, 1, 120));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "256, 6, 0.3, 20, 0, true",
-        // The wait is shorter than a start.
-        "256, 4, 0.3, 20, 0, false",
+        "256, 0.3, 20, true",
         // The store is still working, or the memory is short.
-        "256, 6, 0.9, 20, 0, false",
-        "256, 6, 0.3, 0, 0, false",
-        // Each place has one waiting job at most, and --jobs is exact.
-        "256, 6, 0.3, 20, 1, false",
-        "1, 6, 0.3, 20, 0, false"
+        "256, 0.9, 20, false",
+        "256, 0.3, 0, false",
+        // --jobs is exact.
+        "1, 0.3, 20, false"
     })
-    void aJobWhoseFinalChecksOnlyWaitIsReplaced(
-            int most, int seconds, double utilization, long freeGib, int replaced, boolean expected) {
-        StoreProfile profile = StoreProfile.UNKNOWN.after(new StoreProfile.Start(5_000, 5_000));
+    void aJobThatOnlyWaitsIsReplaced(int most, double utilization, long freeGib, boolean expected) {
         MachineUse machine = new MachineUse(2, utilization, GIB, freeGib * GIB);
-        assertEquals(
-                expected,
-                new JobLimit(1, most, true).mayReplace(Duration.ofSeconds(seconds), profile, machine, replaced));
+        assertEquals(expected, new JobLimit(1, most, true).mayReplace(machine, 1));
     }
 
     @Test
@@ -114,17 +89,9 @@ final class JobLimitTest {
     }
 
     @Test
-    void aSaturatedMachineLosesOnlyTheJobsThatWereAdded() {
+    void aSaturatedMachineEndsNoJob() {
         assertEquals(4, simulate(2, 24, 0.4, 1, 60));
-        assertEquals(1, simulate(2, 24, 3, 1, 120));
-    }
-
-    @Test
-    void lateThreadsCostAJobAlthoughProcessorsAreIdle() {
-        assertEquals(4, simulate(2, 24, 0.4, 1, 60));
-        limit.learn(new Saturation(0.1, 12));
-        limit.learn(new Saturation(0.1, 12));
-        assertEquals(3, limit.allowed());
+        assertEquals(4, simulate(2, 24, 3, 1, 120));
     }
 
     @Test

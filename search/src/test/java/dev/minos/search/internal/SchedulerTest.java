@@ -64,8 +64,7 @@ final class SchedulerTest {
                             new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                             Duration.ofMillis(author.millis()),
                             pass || author.equals(SHORT),
-                            Conclusion.EXPECTED,
-                            List.of()),
+                            Conclusion.EXPECTED),
                     isOverloaded);
             all += author.millis();
             own += author.equals(LONG) ? author.millis() : 0;

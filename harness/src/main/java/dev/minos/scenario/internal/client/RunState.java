@@ -22,7 +22,6 @@ public final class RunState {
     private final LongAdder operations = new LongAdder();
     private final long createdNanos = System.nanoTime();
     private final Meter meter = new Meter();
-    private final WriteGaps writeGaps = new WriteGaps(System::nanoTime);
     private final Shared shared;
     private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
     private long enteredNanos = createdNanos;
@@ -34,6 +33,7 @@ public final class RunState {
 
     private volatile String phase = "starting";
     private volatile long begunNanos;
+    private volatile long wroteNanos;
     private volatile long faultsBegunNanos = createdNanos;
     private volatile Listener listener = (operation, node, reply, tookNanos) -> {};
 
@@ -43,6 +43,7 @@ public final class RunState {
         private volatile boolean interrupted;
         private volatile boolean failed;
         private volatile boolean enough;
+        private volatile @Nullable String difference;
     }
 
     public RunState() {
@@ -101,8 +102,22 @@ public final class RunState {
         return meter;
     }
 
-    public WriteGaps writeGaps() {
-        return writeGaps;
+    public void acknowledgedWrite() {
+        wroteNanos = System.nanoTime();
+    }
+
+    /** Returns the time since the clients' last acknowledged write, or since they began; zero before that. */
+    public Duration withoutWrite() {
+        return wroteNanos == 0 ? elapsed() : Duration.ofNanos(System.nanoTime() - wroteNanos);
+    }
+
+    /** The final reads of one of the workloads are waiting for replicas that differ here, or for none. */
+    public void awaitConvergence(@Nullable String where) {
+        shared.difference = where;
+    }
+
+    public @Nullable String difference() {
+        return shared.difference;
     }
 
     public long operations() {

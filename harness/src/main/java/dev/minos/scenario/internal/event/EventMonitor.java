@@ -51,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  * is told of statuses and faults. Safe for use by many threads.
  */
 public final class EventMonitor implements Events, AutoCloseable {
-    private static final Set<Event> OF_STATUS = Set.of(Event.ELECTION, Event.NEW_LEADER, Event.CATCH_UP, Event.COMMIT);
+    private static final Set<Event> OF_STATUS =
+            Set.of(Event.ELECTION, Event.NEW_LEADER, Event.CATCH_UP, Event.COMMIT, Event.WRITE);
     private static final Set<Event> OF_PROCESS = Set.of(Event.RESTART, Event.SNAPSHOT, Event.LOG);
     private static final long ARMED_NANOS = Duration.ofMillis(2).toNanos();
     private static final long IDLE_NANOS = Duration.ofMillis(50).toNanos();

@@ -184,6 +184,7 @@ public final class ReadBack {
             round(keys);
             long readNanos = System.nanoTime();
             settle();
+            context.state().awaitConvergence(null);
             context.waitedSince(readNanos);
             return result();
         } finally {
@@ -215,6 +216,7 @@ public final class ReadBack {
         long lossDue = progressNanos + REAPPEARING_IN_EPISODE.toNanos();
         for (List<KeyReads> open = open(keys); !open.isEmpty() && !context.isInterrupted(); open = open(open)) {
             KeyReads slowest = Collections.max(open, Comparator.comparing(this::patience));
+            context.state().awaitConvergence(slowest.divergence());
             if (context.isOver(Math.min(progressNanos, latestStart), patience(slowest))) {
                 round(open);
                 return;

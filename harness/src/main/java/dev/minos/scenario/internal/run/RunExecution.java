@@ -200,9 +200,6 @@ public final class RunExecution {
         faults.onEntry(entry -> {
             timeline.add(entry);
             sampler.expectChange();
-            if (entry.phase() == FaultLog.Phase.INSTALLED) {
-                state.writeGaps().faultStruck();
-            }
             if (system.isExternal() && entry.phase() == FaultLog.Phase.FAILED) {
                 // Somebody's cluster gets no further fault while its state is in doubt.
                 state.enough();

@@ -114,8 +114,8 @@ final class StatusSampler implements AutoCloseable {
             }
             long took = System.nanoTime() - started;
             long rest = interval().toNanos() - took;
-            // A status that is costly, such as one that runs a command, gets at most half of the time.
-            LockSupport.parkNanos(isArmed ? Math.min(rest, Math.max(ARMED_INTERVAL.toNanos(), took)) : rest);
+            // A status that is costly, such as one that runs a command, gets at most a fifth of the time.
+            LockSupport.parkNanos(isArmed ? Math.min(rest, Math.max(ARMED_INTERVAL.toNanos(), 4 * took)) : rest);
         }
     }
 

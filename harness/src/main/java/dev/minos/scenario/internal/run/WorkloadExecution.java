@@ -87,7 +87,7 @@ final class WorkloadExecution implements AutoCloseable {
                 supervisor.logs().served(node, requestedNanos);
                 if (writes.isWrite(operation)) {
                     supervisor.logs().wrote(node, requestedNanos);
-                    state.writeGaps().acknowledged();
+                    state.acknowledgedWrite();
                 }
             }
         });

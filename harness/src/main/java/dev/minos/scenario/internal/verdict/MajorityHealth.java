@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class MajorityHealth {
     /** What a process may need until it serves, beside others that start, on a busy machine. */
-    static final long STARTING_NANOS = Duration.ofSeconds(15).toNanos();
+    public static final long STARTING_NANOS = Duration.ofSeconds(15).toNanos();
     /** Within which a majority that is up and connected has a leader again and serves. */
     public static final long SERVING_NANOS = Duration.ofSeconds(3).toNanos();
 

@@ -4,6 +4,7 @@ import dev.minos.cli.internal.support.Terminal;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.fault.machine.Machine;
+import dev.minos.scenario.Conclusion;
 import dev.minos.search.internal.Scope;
 import dev.minos.search.internal.Search;
 import dev.minos.search.internal.finding.Entry;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * What a search prints. On a terminal its progress is one line that is redrawn; elsewhere a new line every 15 s. Safe for
+ * What a search prints. On a terminal its progress is one line that is redrawn; elsewhere a new line every 15 s, if it has changed. Safe for
  * use by many threads.
  */
 final class SearchTerminal implements Search.Listener, AutoCloseable {
@@ -35,6 +36,7 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Threads.named("search-progress"));
     private String counts = "";
+    private String printed = "";
 
     SearchTerminal(Terminal terminal, Duration time) {
         out = terminal.out();
@@ -63,15 +65,15 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
 
     @Override
     public synchronized void progress(SearchRecord search, String activity) {
-        counts = "episodes " + search.episodes() + "  situations "
-                + search.situations().size()
+        counts = "episodes " + search.episodes()
                 + (search.leaderChanges() == 0 ? "" : "  elections " + search.leaderChanges()) + "  findings "
                 + search.newFindings().size()
                 + (activity.isEmpty() ? "" : "  " + activity);
     }
 
     private synchronized void draw() {
-        if (!counts.isEmpty()) {
+        if (!counts.isEmpty() && (rewritable || !counts.equals(printed))) {
+            printed = counts;
             long left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(deadline - System.nanoTime()));
             String line = String.format(Locale.ROOT, "%3d:%02d left  %s", left / 60, left % 60, counts);
             out.print(rewritable ? CLEAR + line : line + System.lineSeparator());
@@ -88,7 +90,8 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
 
     @Override
     public void found(Entry.Finding finding, int number) {
-        line("found    " + number + ". " + finding.description() + ", after " + finding.afterMillis() / 1000 + " s");
+        line("found    " + number + ". " + FindingText.title(finding) + ", after " + finding.afterMillis() / 1000
+                + " s");
     }
 
     /** Ends the progress line. */
@@ -101,27 +104,31 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
             Entry.Finding finding = group.finding();
             long times = own.occurrences(group);
             line("");
-            line("Finding " + ++number + ": " + finding.description() + " (" + times
+            line("Finding " + ++number + ": " + FindingText.title(finding) + " (" + times
                     + (times == 1 ? " episode)" : " episodes)"));
-            FindingText.lines(group.episodes().get(0)).forEach(this::line);
+            Stream.concat(FindingText.evidence(finding).stream(), FindingText.conditions(finding).stream())
+                    .forEach(text -> line("  " + text));
             FindingText.nextSteps(group, fresh, known).forEach(this::line);
         }
         line("");
         line(own.sentence());
-        own.replication().lines().forEach(text -> line("  " + text));
-        own.coverage().gaps().forEach(pairs -> line("  " + pairs));
-        own.reasons().stream()
-                .limit(MAX_REASONS)
-                .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
-        line("  " + own.faultRate());
-        own.steps().lines().forEach(steps -> line("  " + steps));
-        all.sweepLines().forEach(text -> line("  " + text));
-        all.neverRan().forEach(faults -> line("  " + faults));
+        if (own.conclusion() == Conclusion.UNKNOWN || own.conclusion() == Conclusion.FAILED) {
+            own.reasons().stream()
+                    .limit(MAX_REASONS)
+                    .forEach(reason -> line("  " + reason.getValue() + " without a verdict: " + reason.getKey()));
+        }
+        if (own.onlySweeps()) {
+            all.sweepLines().forEach(text -> line("  " + text));
+        }
         suspects.forEach(this::line);
         all.unseen().forEach(one -> line(one.text()));
         own.knownLines().forEach(this::line);
-        fresh.forEach(group -> line(FindingText.headline(group.finding())));
+        line("covered  " + own.coverageLine());
         line("report   " + page);
+        line("next     "
+                + (fresh.isEmpty()
+                        ? "run the same command again to continue the search"
+                        : FindingText.replay(fresh.get(0))));
     }
 
     @Override

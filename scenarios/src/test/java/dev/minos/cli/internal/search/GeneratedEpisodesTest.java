@@ -10,7 +10,7 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
-import dev.minos.scenario.internal.strategy.Combinations;
+import dev.minos.scenario.internal.replication.Walk;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;
@@ -31,12 +31,7 @@ final class GeneratedEpisodesTest {
                 true,
                 Promises.DEFAULT);
         return new Generator(repertoire, 1)
-                .episode(
-                        1,
-                        ClusterSettings.plain(repertoire),
-                        Duration.ofSeconds(1),
-                        Duration.ZERO,
-                        Combinations.rounds(1))
+                .episode(1, ClusterSettings.plain(repertoire), Duration.ofSeconds(1), Duration.ZERO, Walk.of(3))
                 .scenario();
     }
 

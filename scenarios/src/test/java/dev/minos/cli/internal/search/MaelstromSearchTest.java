@@ -14,7 +14,7 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.strategy.Combinations;
+import dev.minos.scenario.internal.replication.Walk;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;
@@ -54,7 +54,7 @@ final class MaelstromSearchTest {
                                 ClusterSettings.plain(repertoire),
                                 Duration.ofSeconds(1),
                                 Duration.ZERO,
-                                Combinations.rounds(1))
+                                Walk.of(3))
                         .scenario())
                 .toList();
     }

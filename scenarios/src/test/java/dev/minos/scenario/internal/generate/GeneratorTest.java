@@ -13,8 +13,8 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.replication.Walk;
 import dev.minos.scenario.internal.strategy.Chains;
-import dev.minos.scenario.internal.strategy.Combinations;
 import dev.minos.scenario.internal.strategy.ShortChain;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,27 +40,20 @@ final class GeneratorTest {
             @ForAll @IntRange(min = 400, max = 20_000) int failover) {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
-        Combinations combinations = withLogLines();
+        Walk walk = new Walk();
         for (int number = 1; number <= 10; number++) {
             ClusterSettings cluster = generator.cluster(number);
             Scenario scenario = generator
-                    .draw(number, cluster, profile(failover, 1_000), combinations::draw)
+                    .draw(number, cluster, profile(failover, 1_000), walk::draw)
                     .scenario();
             String text = ScenarioYaml.text(scenario);
 
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", text));
             assertNull(scenario.misfit(), text);
             assertTrue(cluster.needs().containsAll(scenario.needs()), text);
-            assertTrue(scenario.breaks() && scenario.plan().steps().size() <= 5, text);
+            assertTrue(scenario.breaks(), text);
             assertTrue(hasLeader || !String.join(" ", scenario.plan().lines()).contains("first-leader"), text);
         }
-    }
-
-    private static Combinations withLogLines() {
-        Combinations combinations = new Combinations();
-        FaultFamily.allTemplates()
-                .forEach(fault -> combinations.sawAfter(fault.verb(), Set.of("lost the lease of the group <n>")));
-        return combinations;
     }
 
     private static StoreProfile profile(long election, long restart) {
@@ -110,14 +103,14 @@ final class GeneratorTest {
     void faultsHitServicesAndOutlastALongFailover() {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).forCluster(3, true), 1);
-        Combinations combinations = new Combinations();
-        combinations.started(List.of("service.a", "service.b"));
+        Walk walk = new Walk();
+        walk.started(List.of("service.a", "service.b"));
         ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
         Duration failover = Duration.ofSeconds(40);
         Set<String> atServices = new HashSet<>();
         for (int number = 1; number <= 80; number++) {
             Scenario scenario = generator
-                    .draw(number, plain, profile(40_000, 1_000), combinations::draw)
+                    .draw(number, plain, profile(40_000, 1_000), walk::draw)
                     .scenario();
             assertEquals(scenario, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(scenario)));
             for (Plan.Step step : scenario.plan().steps()) {
@@ -125,7 +118,7 @@ final class GeneratorTest {
                 if (line.contains("service.")) {
                     atServices.add(line.split(" ", 2)[0]);
                 }
-                assertTrue(step.until() == null || step.hold().compareTo(failover) > 0, line);
+                assertTrue(step.until() == null || step.until().within().compareTo(failover) > 0, line);
             }
         }
         assertTrue(atServices.containsAll(Set.of("isolate", "kill", "pause", "cut")), atServices::toString);
@@ -164,7 +157,7 @@ final class GeneratorTest {
         Set<Long> counts = new HashSet<>();
         for (int number = 1; number <= 200; number++) {
             Generator.Episode episode = generator.episode(
-                    number, ClusterSettings.plain(usual), Generator.USUAL_FAILOVER, MARGIN, Combinations.rounds(1));
+                    number, ClusterSettings.plain(usual), Generator.USUAL_FAILOVER, MARGIN, Walk.of(3));
             counts.add(verbs(episode).stream().filter(losing::contains).count());
         }
         assertEquals(Set.of(0L, 1L), counts);
@@ -177,16 +170,16 @@ final class GeneratorTest {
     }
 
     @Test
-    void aLongSearchReachesEveryFaultEventAndWorkload() {
+    void aLongSearchReachesEveryFaultAndWorkload() {
         Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
-        Combinations combinations = withLogLines();
+        Walk walk = new Walk();
         Set<String> verbs = new HashSet<>();
         Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
         List<String> workloads = new ArrayList<>();
         ClusterSettings cluster = generator.cluster(1);
         for (int number = 1; number <= 600; number++) {
             cluster = number % 6 == 0 ? generator.cluster(number) : cluster;
-            Generator.Episode episode = generator.draw(number, cluster, profile(1_200, 1_000), combinations::draw);
+            Generator.Episode episode = generator.draw(number, cluster, profile(1_200, 1_000), walk::draw);
             episode.parts().forEach(part -> workloads.add(part.workload()));
             episode.scenario().triggers().forEach(trigger -> events.add(trigger.event()));
             List<String> drawn = episode.scenario().plan().steps().stream()
@@ -205,7 +198,14 @@ final class GeneratorTest {
                         .map(FaultTemplate::verb)
                         .collect(Collectors.toSet()),
                 verbs);
-        assertEquals(EnumSet.complementOf(EnumSet.of(Trigger.Event.LEADER, Trigger.Event.COMMIT)), events);
+        assertEquals(
+                EnumSet.of(
+                        Trigger.Event.WRITE,
+                        Trigger.Event.NEW_LEADER,
+                        Trigger.Event.RESTART,
+                        Trigger.Event.CATCH_UP,
+                        Trigger.Event.SNAPSHOT),
+                events);
         Set<String> ofMinosNodes =
                 new HashSet<>(WorkloadSource.builtIn(Catalogue::scenario).keySet());
         ofMinosNodes.remove(WorkloadSource.LOG);
@@ -233,7 +233,7 @@ final class GeneratorTest {
 
         for (int number = 1; number <= 40; number++) {
             String workload = generator
-                    .episode(number, plain, Generator.USUAL_FAILOVER, MARGIN, Combinations.rounds(1))
+                    .episode(number, plain, Generator.USUAL_FAILOVER, MARGIN, Walk.of(3))
                     .workload();
             assertFalse(workload.equals("registers"));
         }

@@ -82,7 +82,7 @@ public enum FaultFamily {
                         .findFirst());
     }
 
-    static boolean takesAMember(FaultKind kind) {
+    public static boolean takesAMember(FaultKind kind) {
         return MEMBERSHIP.has(kind) || DAMAGE.has(kind);
     }
 

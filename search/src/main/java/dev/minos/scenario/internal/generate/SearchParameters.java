@@ -28,14 +28,10 @@ public interface SearchParameters {
         /** The share of a strategy that has little left to find. */
         double LEAST = 0.01;
 
-        /** Of the strategy that aims at the situations of replication, after its opening. */
-        double REPLICATION = 0.5;
-
-        /** Its share during the opening grows with the time of a start, between these. */
-        double LEAST_OPENING_REPLICATION = 0.8;
-
-        double MOST_REPLICATION = 8;
-
+        double WALK = 2;
+        double WALK_WITHOUT_ELECTIONS = 0.3;
+        /** The first walks get a share that grows with the time of a start, up to this. */
+        double MOST_OPENING = 8;
         /** The first episode of chains gets that share beside its own, and the next ones this part of it. */
         double CHAINS_OF_OPENING = 0.25;
 
@@ -47,8 +43,6 @@ public interface SearchParameters {
 
         double DISKS_OR_CLOCKS = 0.25;
         double PACKETS = 0.15;
-        double COMBINATIONS_BESIDE_CHAINS = 0.1;
-        double COMBINATIONS = 0.3;
 
         /** For transactions at a primary that is never replaced. */
         double CONTENTION_AT_PRIMARY = 0.4;
@@ -84,9 +78,6 @@ public interface SearchParameters {
         double UNMET_PAIRS = 0.3;
 
         double UPGRADES = 0.45;
-
-        /** Faults are healed after so many times their estimated length. */
-        int BUDGET_PER_COST = 2;
 
         /** A crash point is given up after it was awaited in vain so often in a row. */
         int MISSES_PER_STEP = 2;
@@ -186,23 +177,6 @@ public interface SearchParameters {
         /** A fault strikes a new leader at once. */
         double BEFORE_FIRST_ENTRY = 0.7;
 
-        /** A mild fault lasts throughout a combination. */
-        double BACKGROUND = 0.35;
-
-        double SAME_FAMILY = 0.25;
-
-        /** A triggered fault hits the node at which its event came. */
-        double NODE_OF_EVENT = 0.6;
-
-        double NEXT_AT_LEADER = 0.45;
-        double SAME_NODE = 0.25;
-
-        /** A triggered fault has no delay. */
-        double RIGHT_AT_EVENT = 0.5;
-
-        /** A fault hits all services beside the nodes, and not just one. */
-        double ALL_SERVICES = 0.5;
-
         /** An episode ends with a crash of all nodes although no fault needs that. */
         double CLOSING_RESTART = 0.3;
 
@@ -260,23 +234,14 @@ public interface SearchParameters {
         /** A store whose start takes this much processor time is heavy, and gets the least request rate. */
         long START_CPU_AT_LEAST_RATE = 1_500;
 
-        /** Each such time in the start of a cluster, beyond a free one, adds 1 to the opening share of replication. */
-        long START_PER_REPLICATION_SHARE = 300;
-
-        /** The restarts of all jobs at once may keep the processors busy for this long, or for a failover. */
-        long SIMULTANEOUS_RESTARTS = 3_000;
+        /** Each such time in the start of a cluster, beyond a free one, adds 1 to the opening share. */
+        long START_PER_OPENING_SHARE = 300;
 
         /** A fault under which the store must serve, and does not, outlasts the time that it has for that by this much. */
         long BEYOND_A_STALL = 1_000;
 
         /** A heavy store's clients wait at least this long under elections, because its nodes answer slowly until they are warm. */
         long LEAST_HEAVY_TIMEOUT = 500;
-
-        /** Further jobs of a heavy store wait so long for its failover time, since they would otherwise begin with restarts. */
-        long WAIT_FOR_FAILOVER = 10_000;
-
-        /** Final checks that take this much longer than usual are waiting for the store, so their job may be replaced. */
-        long LEAST_IDLE_WAIT = 3_000;
 
         long MOST_FAULT_TIME = 40_000;
         long LEAST_CLUSTER_LIFE = 10_000;
@@ -292,8 +257,6 @@ public interface SearchParameters {
         /** The assumed time of each write that a fault waits for. */
         long WRITE = 5;
 
-        long LEAST_BUDGET = 8_000;
-        long BUDGET_PER_OPERATION = 3_000;
         long FILE_STEP_WAIT = 1_500;
     }
 }

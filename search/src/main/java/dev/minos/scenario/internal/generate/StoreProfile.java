@@ -139,6 +139,11 @@ public record StoreProfile(
         return seen == 0 ? old : old == 0 ? seen : (Math.min(seen, 2 * old) + old) / 2;
     }
 
+    /** Returns the failover time to assume if only that of an election is known. */
+    public static long failoverAfter(long election) {
+        return Math.max(Millis.LEAST_FAILOVER, election * 3 / 2);
+    }
+
     public boolean knowsFailover() {
         return !stalls.isEmpty();
     }
@@ -175,7 +180,7 @@ public record StoreProfile(
     /** The strategies that break replication begin with this share, since the others mostly restart nodes. */
     public double openingShare() {
         long costly = Math.max(0, start - Millis.FREE_RESTART);
-        return Math.min(Share.MOST_REPLICATION, (double) costly / Millis.START_PER_REPLICATION_SHARE);
+        return Math.min(Share.MOST_OPENING, (double) costly / Millis.START_PER_OPENING_SHARE);
     }
 
     /** Returns whether a few of its clusters can keep the processors busy, as those of JVMs do. */

@@ -50,7 +50,6 @@ public interface Strategy {
      * @param draft as it was drawn; the store's promises may have ruled out some of its faults
      * @param hasPassed whether it has passed, and has tested enough for its kind
      * @param conclusion {@link Conclusion#VIOLATED} only if the episode counts for a finding
-     * @param situations the names of the situations of replication that it has reached
      */
     record Outcome(
             Draft draft,
@@ -59,8 +58,7 @@ public interface Strategy {
             CrashRecord crashes,
             Duration took,
             boolean hasPassed,
-            Conclusion conclusion,
-            List<String> situations) {}
+            Conclusion conclusion) {}
 
     /** @param episodes how many may run on it before it is replaced */
     record OwnCluster(ClusterSettings settings, int episodes) {}
@@ -82,11 +80,6 @@ public interface Strategy {
 
     /** Returns whether its faults are about local recovery, so that a single node, which no replica repairs, is worth a start. */
     default boolean suitsOneNode() {
-        return false;
-    }
-
-    /** Returns whether its episodes restart few nodes, so that they can run beside a job that restarts all of its own. */
-    default boolean keepsNodesUp() {
         return false;
     }
 

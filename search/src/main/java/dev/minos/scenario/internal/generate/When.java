@@ -4,6 +4,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a step, as in {@code When.then(200).on(WRITE, 0, 5_000).inject(fault, 1_000)}. Times are in milliseconds. */
@@ -27,6 +28,21 @@ public record When(Plan.Start start, long at, @Nullable Trigger trigger) {
 
     public When on(Trigger.Event event, String argument, long delay, long limit) {
         return new When(start, at, new Trigger(event, argument, Duration.ofMillis(delay), Duration.ofMillis(limit)));
+    }
+
+    /** The step strikes at the limit if the event has not come. */
+    public When onOrAnyway(Trigger.Event event, long delay, long limit) {
+        return new When(start, at, new Trigger(event, "", Duration.ofMillis(delay), Duration.ofMillis(limit), true));
+    }
+
+    /** Returns the longest time until the step strikes or is skipped. */
+    public long latest() {
+        return at
+                + (trigger == null
+                        ? 0
+                        : trigger.delay()
+                                .plus(Objects.requireNonNull(trigger.limit()))
+                                .toMillis());
     }
 
     /** The step with this start in place of its own. */

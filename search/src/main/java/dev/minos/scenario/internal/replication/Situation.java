@@ -1,16 +1,26 @@
 package dev.minos.scenario.internal.replication;
 
 import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
+import dev.minos.scenario.internal.generate.ClusterSettings;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * The states in which replication protocols break: who leads, who can hear whom, how the logs differ, and how a node
- * catches up. Each is recognized in what a run has recorded, whichever strategy drew it. {@link Scripts} has the faults
- * that aim at each. Sections are those of Ongaro's dissertation (Consensus: Bridging Theory and Practice, 2014).
+ * catches up. Each is recognized in what a run has recorded, whichever strategy drew it. They only measure a search, and
+ * no fault aims at one. Sections are those of Ongaro's dissertation (Consensus: Bridging Theory and Practice, 2014).
  */
 public enum Situation {
     /** A deposed leader may still serve reads (§6.4), and holds entries that must be overwritten (§3.5). */
@@ -69,8 +79,29 @@ public enum Situation {
                 .orElse(text);
     }
 
-    boolean needsFiveNodes() {
-        return this == LEADER_IN_MINORITY || this == MISSED_TERMS;
+    /** Returns the names of the situations that a walk with this repertoire can reach. */
+    public static List<String> reachable(Repertoire repertoire) {
+        ClusterSettings largest = new ClusterSettings(Collections.max(repertoire.sizes()), Map.of(), Set.of());
+        DrawContext context =
+                new Generator(repertoire, 0).context(largest.withFrequentSnapshots(repertoire), StoreProfile.UNKNOWN);
+        return Stream.of(values())
+                .filter(one -> Walk.followsLeader(context) && one.isReachable(context))
+                .map(Situation::text)
+                .toList();
+    }
+
+    private boolean isReachable(DrawContext context) {
+        boolean cuts = !context.faults(FaultKind.CUT).isEmpty();
+        boolean kills = !context.faults(FaultKind.KILL).isEmpty();
+        return switch (this) {
+            case LEADER_CUT_OFF, LEADER_DEAF, LEADER_MUTE, PARTIAL_PARTITION, DEPOSED_LEADER_LEADS -> cuts;
+            case LEADER_PAUSED -> !context.faults(FaultKind.PAUSE).isEmpty();
+            case LEADER_CRASHED, CAUGHT_UP_NODE_RESTARTED, FOLLOWER_RESTARTED -> kills;
+            case DEPOSED_LEADER_RESTARTED -> cuts && kills;
+            case LEADER_IN_MINORITY, MISSED_TERMS -> cuts && context.size() >= 5;
+            case SNAPSHOT_RECEIVED -> context.cluster().snapshotsOften();
+            default -> true;
+        };
     }
 
     boolean isIn(Timeline run) {

@@ -1,5 +1,5 @@
 /**
- * The situations in which replication protocols break, and the strategy that aims at them. Start at {@link Situation}.
+ * The {@link Walk}, which is the main strategy for a replicated store, and the {@link Situation}s that measure how far it gets.
  */
 @NullMarked
 package dev.minos.scenario.internal.replication;

@@ -27,6 +27,8 @@ public final class Lag implements Strategy {
     /** The writes that it misses: more than the frequent snapshot intervals, with several in a log entry. */
     private static final int SHORTEST = 300;
 
+    /** More than 1,000 entries, which is a common snapshot interval. */
+    private static final int LONGEST_AT_FIRST = 1_200;
     /** A store may keep thousands of entries behind its snapshot, as etcd does, so a lag that was too short is followed by this one. */
     private static final int LONGEST = 7_500;
 
@@ -89,7 +91,7 @@ public final class Lag implements Strategy {
     public Draft draw(DrawContext context) {
         // The first lag is longer if a second attempt would cost more.
         double first = SHORTEST / context.profile().ease();
-        writes = writes > 0 ? writes : (int) Math.min(Combinations.FLOOD, first);
+        writes = writes > 0 ? writes : (int) Math.min(LONGEST_AT_FIRST, first);
         awaitsResult = true;
         String node = context.nodes().get(1);
         Fault away = context.aim(Objects.requireNonNull(context.repertoire().removal()), node);

@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -106,17 +107,27 @@ public final class Measurements {
         return wasShort ? Pace.TOO_LITTLE_TRAFFIC : Pace.TRAFFIC_SUITED;
     }
 
-    /** An election takes the lower quartile of the times from a fault to a change; longer ones include split votes. */
+    /**
+     * An election takes the lower quartile of the times from the loss of nodes to a change of the leader while they were away;
+     * longer ones include split votes. Returns 0 if there was none.
+     */
     public static long election(List<Window> windows, List<Long> changes) {
         List<Long> times = new ArrayList<>();
         for (long change : changes) {
             windows.stream()
-                    .mapToLong(window -> (change - window.fromNanos()) / 1_000_000)
-                    .filter(millis -> millis > 0)
-                    .min()
-                    .ifPresent(times::add);
+                    .filter(window -> window.fromNanos() < change && change <= window.toNanos())
+                    .filter(Measurements::removesNodes)
+                    .max(Comparator.comparingLong(Window::fromNanos))
+                    .filter(window -> window.left() != Window.Left.NO_MAJORITY)
+                    .ifPresent(window -> times.add((change - window.fromNanos()) / 1_000_000));
         }
         return times.isEmpty() ? 0 : times.stream().sorted().toList().get(times.size() / 4);
+    }
+
+    /** A cut of single links may leave a leader that is neither replaced nor able to serve. */
+    private static boolean removesNodes(Window window) {
+        return Impact.of(window.fault()).stopsNodes()
+                || Set.of("isolate", "partition").contains(FaultKind.verbOf(window.fault()));
     }
 
     /** The first fault may show a failover. The changes are null if the store does not report its leader. */
@@ -130,13 +141,10 @@ public final class Measurements {
         long end = Math.min(
                 first.toNanos(),
                 windows.size() == 1 ? Long.MAX_VALUE : windows.get(1).fromNanos());
-        // A cut of single links may leave a leader that is neither replaced nor able to serve.
-        boolean removesNode = Impact.of(first.fault()).stopsNodes()
-                || Set.of("isolate", "partition").contains(FaultKind.verbOf(first.fault()));
         // Two nodes need no majority if a service decides between them.
         boolean hasQuorum = first.left() != Window.Left.NO_MAJORITY
                 || (hasFailedOver(run) && run.scenario().nodes() == 2);
-        if (!removesNode || !hasQuorum || first.fault().contains(Services.PREFIX)) {
+        if (!removesNodes(first) || !hasQuorum || first.fault().contains(Services.PREFIX)) {
             return Failover.UNSEEN;
         }
         long elected = changes == null
@@ -147,22 +155,19 @@ public final class Measurements {
                         .findFirst()
                         .orElse(0L);
         long stall = first.recovery().stallNanos() / 1_000_000;
-        return failover(stall, (end - first.fromNanos()) / 1_000_000, elected, known, longest);
+        return failover(stall, (end - first.fromNanos()) / 1_000_000, elected, longest);
     }
 
     /** @param elected the time until another node led; 0 if none did, and -1 if the store does not report that */
-    static Failover failover(long stall, long length, long elected, StoreProfile known, long longest) {
+    static Failover failover(long stall, long length, long elected, long longest) {
         if (elected > stall + STATUS_LAG) {
             // The old leader went on acknowledging writes, so no stall has shown the failover.
             return new Failover(Math.min(longest, elected), elected / 4, false);
         } else if (stall < length) {
             boolean hasMattered = stall >= Millis.LEAST_FAILOVER && elected != 0;
             return hasMattered ? Failover.of(Math.min(longest, stall)) : Failover.UNSEEN;
-        } else if (length >= longest * 9 / 10) {
-            return Failover.ABSENT;
         }
-        // The estimate must grow if the store takes longer, or no episode would ever outlast a failover.
-        boolean takesLonger = known.failsOver() && length > 2 * known.failover();
-        return takesLonger ? Failover.of(Math.min(longest, length * 3 / 2)) : Failover.UNSEEN;
+        // A store that did not serve under the fault may be broken, which must not lengthen its deadlines.
+        return length >= longest * 9 / 10 ? Failover.ABSENT : Failover.UNSEEN;
     }
 }

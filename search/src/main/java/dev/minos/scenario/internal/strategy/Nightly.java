@@ -6,18 +6,19 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.replication.Walk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A suite whose scenarios each have a cluster of their own and the faults of several episodes. */
+/** A suite whose scenarios each have a cluster of their own and the faults of a walk. */
 public final class Nightly {
     public static final String NAME = "nightly";
 
     /** What one takes with the start of its cluster and its verdict, on a machine with two cores. */
     private static final Duration ROUND = Duration.ofSeconds(50);
 
-    private static final int EPISODES_PER_ROUND = 4;
+    private static final int STEPS = 10;
     /** Nothing is measured in advance, so this allows for a store that is slower than Minos' own. */
     private static final Duration FAILOVER = Duration.ofSeconds(2);
 
@@ -36,7 +37,7 @@ public final class Nightly {
         for (int round = 1; round <= rounds; round++) {
             String name = "swarm-" + round;
             Scenario drawn = generator
-                    .episode(round, generator.cluster(round), FAILOVER, MARGIN, Combinations.rounds(EPISODES_PER_ROUND))
+                    .episode(round, generator.cluster(round), FAILOVER, MARGIN, Walk.of(STEPS))
                     .scenario();
             scenarios.add(ScenarioBuilder.of(drawn, draft -> draft.name = name));
         }

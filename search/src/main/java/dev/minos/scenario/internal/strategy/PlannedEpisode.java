@@ -2,12 +2,12 @@ package dev.minos.scenario.internal.strategy;
 
 import dev.minos.fault.Fault;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
+import dev.minos.scenario.internal.verdict.MajorityHealth;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,16 +16,14 @@ import java.util.List;
  *
  * @param parts the scenarios of the drawn parts, fitted to the store
  * @param expected faults for which its cluster is to be equipped
- * @param budget the time after its first step at which its faults are healed
  */
-public record PlannedEpisode(
-        Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected, Duration budget) {
+public record PlannedEpisode(Strategy author, Generator.Episode drawn, List<Scenario> parts, List<Fault> expected) {
     public static PlannedEpisode repeating(long number, Scenario scenario) {
         Strategy.Draft draft =
                 new Strategy.Draft(TrafficProfile.USUAL, scenario.plan().steps());
         Generator.Part part = new Generator.Part(scenario.workload().kind().word(), scenario, 0);
         Generator.Episode again = new Generator.Episode(number, draft, List.of(part), List.of());
-        return new PlannedEpisode(new Repeat(), again, List.of(scenario), List.of(), Timing.ENDLESS);
+        return new PlannedEpisode(new Repeat(), again, List.of(scenario), List.of());
     }
 
     public long number() {
@@ -52,10 +50,10 @@ public record PlannedEpisode(
         return handling().measures() == Handling.Measures.FAILOVER;
     }
 
-    /** Returns whether so long a time without a write proves a stall, after which its further steps would wait in vain. */
+    /** Returns whether the store has stopped serving. A fault under which it owes service has proved a stall by then. */
     public boolean hasStalled(Duration withoutWrite) {
-        Duration proof = fitted().timing().recoverWithin().plusMillis(Millis.BEYOND_A_STALL);
-        return handling().measures() == Handling.Measures.SITUATIONS && withoutWrite.compareTo(proof) > 0;
+        Duration proof = fitted().timing().recoverWithin().plusNanos(MajorityHealth.STARTING_NANOS);
+        return withoutWrite.compareTo(proof.plusMillis(2 * Millis.BEYOND_A_STALL)) > 0;
     }
 
     public boolean aimsAtElections() {

@@ -4,7 +4,6 @@ import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Handling;
-import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
@@ -80,8 +79,7 @@ public final class TimeoutTrial implements Strategy.First {
         hasFailed |= !isBorne;
         timeout *= isBorne ? 1 : 2;
         long election = isBorne ? timeout * 3 / 2 + tick : Math.max(declared, ownElection);
-        long failover = Math.max(Millis.LEAST_FAILOVER, election * 3 / 2);
-        return profile.withTimeout(isBorne ? timeout : 0, election, failover);
+        return profile.withTimeout(isBorne ? timeout : 0, election, StoreProfile.failoverAfter(election));
     }
 
     /** A longer election has waited for a slow link or a restart, and a shorter one was due to an earlier fault. */

@@ -84,6 +84,20 @@ public final class Coverage {
         return all;
     }
 
+    /** Returns the workloads that met no fault at all. */
+    List<String> untested() {
+        return neverMet().entrySet().stream()
+                .filter(row -> families().equals(row.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    String metOfAll() {
+        int all = workloads().size() * families().size();
+        int missing = neverMet().values().stream().mapToInt(List::size).sum();
+        return all - missing + " of " + Formats.count(all, "pair") + " of a workload and a fault family";
+    }
+
     /** A line with the main pairs that never met, and every workload that met no fault; none if all have met. */
     public List<String> gaps() {
         Map<String, List<String>> lacking = neverMet();
@@ -96,10 +110,8 @@ public final class Coverage {
                 .map(row -> row.getKey() + " with "
                         + row.getValue().stream().limit(MAIN.size()).collect(Collectors.joining(", ")))
                 .collect(Collectors.joining("; "));
-        List<String> untested = lacking.keySet().stream()
-                .filter(workload -> families().equals(lacking.get(workload)))
-                .toList();
-        String idle = untested.isEmpty() ? "" : " These workloads met no fault: " + String.join(", ", untested) + ".";
+        String idle =
+                untested().isEmpty() ? "" : " These workloads met no fault: " + String.join(", ", untested()) + ".";
         // The pairs that are left need rarer clusters, and come about half as fast.
         long minutes = 1 + 2 * millis * missing / Math.max(1, all - missing) / 60_000;
         String time = missing == all

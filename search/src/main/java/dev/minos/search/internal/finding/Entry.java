@@ -139,6 +139,11 @@ public record Entry(
             @Nullable Results results,
             @JsonSetter(nulls = Nulls.AS_EMPTY) String strategy,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> replication) {
+        /** Returns the part of its plan that took effect, from 0 to 1. Earlier releases did not record that. */
+        public double part() {
+            return time == null || plan.isEmpty() ? 1 : Math.min(1, (double) time.faults() / plan.size());
+        }
+
         /** The workloads that have a verdict. */
         public List<String> tested() {
             boolean hasVerdict = !finding.isEmpty() || conclusion.equals(Conclusion.EXPECTED.text());

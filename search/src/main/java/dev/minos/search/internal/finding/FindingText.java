@@ -1,6 +1,5 @@
 package dev.minos.search.internal.finding;
 
-import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.failure.CrashKey;
 import dev.minos.scenario.internal.output.JUnitXml;
@@ -14,36 +13,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Findings as text: for the terminal, for a bug tracker and for CI servers. */
+/** Findings as text: for the terminal and for CI servers. */
 public final class FindingText {
     static final String SUMMARY = "summary.md";
     static final String SNIPPET = "known.yaml";
 
     private FindingText() {}
 
-    /** Returns what happened, and how to see it again. */
-    public static List<String> lines(LocatedFinding located) {
-        Entry.Finding finding = located.finding();
-        Entry.Reproduction reproduction = finding.reproduction();
-        List<String> lines = new ArrayList<>(List.of("  " + finding.sentence()));
+    /** The log of a crash has its message, so the title then leaves that out. */
+    public static String title(Entry.Finding finding) {
+        return finding.details().trace().isEmpty()
+                ? finding.description()
+                : finding.description().split(": ", 2)[0];
+    }
+
+    /** Returns what happened. The verdict on a crash would repeat its log for each node. */
+    public static List<String> evidence(Entry.Finding finding) {
+        List<String> trace = finding.details().trace();
+        List<String> lines = new ArrayList<>(trace.isEmpty() ? List.of(finding.sentence()) : List.of());
         finding.counterexample().stream()
-                .filter(text -> ViolationText.quoted(text, finding.sentence()).isEmpty())
-                .forEach(lines::add);
-        finding.details().trace().forEach(line -> lines.add("  log      " + line.replace("\t", "    ")));
+                .filter(text -> !text.isBlank()
+                        && ViolationText.quoted(text, finding.sentence()).isEmpty())
+                .forEach(text -> lines.add(text.replaceFirst("^  ", "")));
+        trace.forEach(line -> lines.add("log      " + line.replace("\t", "    ")));
         if (!finding.cause().isEmpty()) {
-            lines.add("  cause    " + finding.cause());
+            lines.add("cause    " + finding.cause());
         }
-        if (!reproduction.remark().isEmpty()) {
-            lines.add("  faults   " + reproduction.remark());
-        }
-        reproduction.shown().forEach(step -> lines.add("  fault    " + step));
-        lines.add("  needs    " + needs(finding));
-        if (!finding.details().settings().isEmpty()) {
-            lines.add("  settings " + settings(finding));
-        }
-        lines.add("  run      " + located.command());
-        lines.add("  rate     " + reproduction.text());
         return lines;
+    }
+
+    /** Returns what it takes to see the finding again. */
+    public static List<String> conditions(Entry.Finding finding) {
+        Entry.Reproduction reproduction = finding.reproduction();
+        List<String> lines = new ArrayList<>(List.of("needs    " + needs(finding)));
+        if (!reproduction.remark().isEmpty()
+                && (reproduction.withoutFaults() || reproduction.plan().isEmpty())) {
+            lines.add("faults   " + reproduction.remark());
+        }
+        if (!finding.details().settings().isEmpty()) {
+            lines.add("settings " + settings(finding));
+        }
+        if (reproduction.replays() > 0) {
+            lines.add("rate     " + reproduction.text());
+        }
+        return lines;
+    }
+
+    /** Returns the command that measures how often a finding fails, and then leads on to its fix. */
+    public static String replay(FindingGroup group) {
+        LocatedFinding first = group.episodes().get(0);
+        // A run's directory stands for its first finding.
+        boolean isFurther = first.scenario().getFileName().toString().startsWith("finding-");
+        return ReplayLine.command("replay", isFurther ? first.scenario() : first.run()) + " --times 3";
     }
 
     /** Returns a new finding in one line. */
@@ -64,20 +85,14 @@ public final class FindingText {
     }
 
     /**
-     * Returns the commands that lead from a finding to its fix, and its files.
+     * Returns the lines on reporting and accepting a finding.
      *
      * @param all the new findings, in the order of their numbers
      */
     public static List<String> nextSteps(FindingGroup group, List<FindingGroup> all, Path knownFile) {
         Path run = group.episodes().get(0).run();
         List<String> lines = new ArrayList<>();
-        Path scenario = group.episodes().get(0).scenario();
-        // A run's directory stands for its first finding.
-        Path target = scenario.getFileName().toString().startsWith("finding-") ? scenario : run;
-        lines.add("  replay   " + ReplayLine.command("replay", target) + " --times 3");
-        lines.add("  shrink   " + ReplayLine.command("shrink", target));
         lines.add("  summary  " + run.resolve(SUMMARY));
-        group.episodes().stream().skip(1).forEach(other -> lines.add("  also in  " + other.run()));
         String file = ReplayLine.word(knownFile);
         List<FindingGroup> together = all.stream()
                 .filter(other -> episodeOf(other).equals(episodeOf(group)))
@@ -124,30 +139,11 @@ public final class FindingText {
             List<String> summaries = new ArrayList<>();
             for (LocatedFinding one : own.isEmpty() ? run.getValue() : own) {
                 entries.append(KnownFindings.snippet(one));
-                summaries.add(markdown(one, search.starts().get(0)));
+                summaries.add(new BugReport(one, search.starts().get(0)).markdown());
             }
             Files.writeString(run.getKey().resolve(SNIPPET), entries);
             Files.writeString(run.getKey().resolve(SUMMARY), String.join("\n", summaries));
         }
-    }
-
-    /** Whatever a store or a user wrote is in a code span or an indented block, where Markdown has no markup. */
-    static String markdown(LocatedFinding located, Entry.Start start) {
-        Entry.Finding finding = located.finding();
-        List<String> lines = new ArrayList<>(List.of(
-                "  store    " + start.system(),
-                "  build    " + (start.build().isEmpty() ? "not given with --store-build" : start.build()),
-                "  found    " + start.started() + " by Minos " + start.version() + ", as " + finding.id(),
-                "  search   " + start.command() + "   # seed " + start.seed(),
-                ""));
-        // The directory is elsewhere after a download. A command has it as the start of a word, which may be quoted.
-        String directory = ReplayLine.word(located.run()).replaceAll("^'|'$", "");
-        lines(located).forEach(line -> lines.add(line.replace(directory, "EPISODE")));
-        lines.add("  files    EPISODE stands for the directory of this summary, " + finding.run());
-        return "# `" + Formats.visible(finding.description(), 300).replace('`', '\'') + "`\n\n"
-                + lines.stream()
-                        .map(line -> "    " + Formats.visible(line.replaceFirst("^  ", ""), 2000) + "\n")
-                        .collect(Collectors.joining());
     }
 
     /** The search is one test case, and each finding is another. */
@@ -158,11 +154,10 @@ public final class FindingText {
                 search.groups().stream().filter(FindingGroup::isNew).toList()) {
             Entry.Finding one = group.finding();
             String name = one.id() + ": " + one.description();
-            checks.add(new JUnitXml.Check(
-                    name,
-                    Conclusion.VIOLATED,
-                    one.description(),
-                    lines(group.episodes().get(0))));
+            List<String> lines = new ArrayList<>(evidence(one));
+            lines.addAll(conditions(one));
+            lines.add("run      " + group.episodes().get(0).command());
+            checks.add(new JUnitXml.Check(name, Conclusion.VIOLATED, one.description(), lines));
         }
         for (String name : search.known().keySet()) {
             checks.add(new JUnitXml.Check(name, null, "Known: " + search.reason(name), List.of()));

@@ -39,7 +39,7 @@ public final class ReplicationCoverage {
                 .toList();
     }
 
-    private String reachedOfAll() {
+    String reachedOfAll() {
         return counts().size() - unreached().size() + " of the " + Formats.count(counts().size(), "situation")
                 + " of replication";
     }

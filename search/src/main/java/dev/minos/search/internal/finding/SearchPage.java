@@ -232,6 +232,7 @@ public record SearchPage(SearchRecord search, Path home) {
             Stream<String> counts = Stream.of(
                             totals.episodes(),
                             totals.judged(),
+                            totals.plannedFaults(),
                             totals.faults(),
                             totals.leaderChanges(),
                             totals.firstFindings())
@@ -241,9 +242,16 @@ public record SearchPage(SearchRecord search, Path home) {
                     .toList();
             rows.add(Markup.of("<tr><th scope=\"row\">{}</th>{}</tr>", Formats.visible(name, 40), cells));
         });
-        List<String> columns =
-                List.of("time", "episodes", "with a verdict", "faults", "changes of the leader", "first findings");
-        String hint = "Faults and changes of the leader count only in episodes with a verdict.";
+        List<String> columns = List.of(
+                "time",
+                "episodes",
+                "with a verdict",
+                "planned faults",
+                "faults",
+                "changes of the leader",
+                "first findings");
+        String hint =
+                "Faults count only if they took effect, and like changes of the leader only in episodes with a verdict.";
         return table("strategies", "Strategies", hint, "strategy", columns, rows);
     }
 

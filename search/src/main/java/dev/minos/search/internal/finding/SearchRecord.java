@@ -60,6 +60,7 @@ public final class SearchRecord {
     private long millis;
     private long failover;
     private long leaderChanges;
+    private long plannedFaults;
     private long judgedFaults;
     private long elapsedMillis;
 
@@ -133,6 +134,7 @@ public final class SearchRecord {
         strategies.add(episode);
         replication.add(episode);
         operations += episode.operations();
+        plannedFaults += episode.plan().size();
         millis += episode.millis();
         failover = episode.failover();
         elapsedMillis = episode.time() == null ? elapsedMillis : episode.time().afterMillis();
@@ -251,7 +253,7 @@ public final class SearchRecord {
         return FaultText.neverRan(listedFaults, situations.keySet(), onlySweeps());
     }
 
-    boolean onlySweeps() {
+    public boolean onlySweeps() {
         return scopes.stream().anyMatch(Entry.Scope::needsCrashPoint);
     }
 
@@ -293,14 +295,26 @@ public final class SearchRecord {
         return sweeps.values();
     }
 
-    /** The sentence on the rate of the faults of one invocation. */
-    public String faultRate() {
+    /** Returns in one line what the episodes with a verdict of one invocation have covered. */
+    public String coverageLine() {
+        List<String> parts = new ArrayList<>();
         double rate = judgedFaults * 60_000.0 / Math.max(1, elapsedMillis);
-        return String.format(
-                Locale.ROOT,
-                "%s took effect in episodes with a verdict, %.1f a minute.",
-                count(judgedFaults, "fault"),
-                rate);
+        parts.add(String.format(
+                Locale.ROOT, "%d of %s (%.1f a minute)", judgedFaults, count(plannedFaults, "planned fault"), rate));
+        if (!replication.counts().isEmpty()) {
+            parts.add(count(leaderChanges, "change") + " of the leader");
+            parts.add(replication.reachedOfAll());
+        }
+        parts.add(coverage.metOfAll());
+        List<String> gaps = new ArrayList<>(List.of(String.join(", ", parts)));
+        long undecided = episodes - passed() - violated();
+        if (undecided > 0) {
+            gaps.add(count(undecided, "episode") + " had no verdict");
+        }
+        if (!coverage.untested().isEmpty()) {
+            gaps.add("no fault met " + String.join(", ", coverage.untested()));
+        }
+        return String.join("; ", gaps);
     }
 
     public StruckSteps steps() {

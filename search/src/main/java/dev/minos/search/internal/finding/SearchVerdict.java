@@ -19,6 +19,9 @@ final class SearchVerdict {
     private long unstartedInARow;
     private long withFaults;
     private long passedWithFaults;
+    /** Each of those counts here only for the part of its plan that it ran. */
+    private double passedPlans;
+
     private long failedWithFaults;
 
     SearchVerdict(SearchRecord search) {
@@ -35,7 +38,10 @@ final class SearchVerdict {
         if (!episode.plan().isEmpty() && !episode.measuring() && !isRetry) {
             withFaults++;
             failedWithFaults += episode.finding().isEmpty() ? 0 : 1;
-            passedWithFaults += episode.conclusion().equals(Conclusion.EXPECTED.text()) ? 1 : 0;
+            if (episode.conclusion().equals(Conclusion.EXPECTED.text())) {
+                passedWithFaults++;
+                passedPlans += episode.part();
+            }
         }
     }
 
@@ -88,6 +94,9 @@ final class SearchVerdict {
         if (passedWithFaults == 0 || passedWithFaults * 3 < withFaults - failedWithFaults) {
             return passedWithFaults + " of " + count(withFaults, "episode") + " with faults" + others
                     + "; a third of them must pass";
+        }
+        if (passedPlans * 3 < withFaults - failedWithFaults) {
+            return "the episodes that passed ran less than a third of the faults that were planned; give it a longer --time";
         }
         boolean onlySweeps = search.onlySweeps();
         if (search.steps().struck() == 0 && onlySweeps) {

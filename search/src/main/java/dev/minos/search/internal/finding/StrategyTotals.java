@@ -14,16 +14,25 @@ public final class StrategyTotals {
 
     /**
      * @param judged the episodes with a verdict
+     * @param plannedFaults the steps of the plans of all its episodes
      * @param faults those that took effect in episodes with a verdict
      * @param leaderChanges in episodes with a verdict
      * @param firstFindings the findings that no earlier episode had shown
      */
-    public record Totals(long episodes, long judged, long millis, long faults, long leaderChanges, long firstFindings) {
+    public record Totals(
+            long episodes,
+            long judged,
+            long millis,
+            long plannedFaults,
+            long faults,
+            long leaderChanges,
+            long firstFindings) {
         private Totals plus(Totals other) {
             return new Totals(
                     episodes + other.episodes,
                     judged + other.judged,
                     millis + other.millis,
+                    plannedFaults + other.plannedFaults,
                     faults + other.faults,
                     leaderChanges + other.leaderChanges,
                     firstFindings + other.firstFindings);
@@ -40,9 +49,10 @@ public final class StrategyTotals {
             return;
         }
         int faults = episode.time() == null ? 0 : episode.time().faults();
+        int planned = episode.plan().size();
         Totals own = episode.tested().isEmpty()
-                ? new Totals(1, 0, episode.millis(), 0, 0, 0)
-                : new Totals(1, 1, episode.millis(), faults, episode.leaderChanges(), findings.size() - known);
+                ? new Totals(1, 0, episode.millis(), planned, 0, 0, 0)
+                : new Totals(1, 1, episode.millis(), planned, faults, episode.leaderChanges(), findings.size() - known);
         totals.merge(episode.strategy(), own, Totals::plus);
     }
 

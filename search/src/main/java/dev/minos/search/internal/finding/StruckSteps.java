@@ -1,9 +1,6 @@
 package dev.minos.search.internal.finding;
 
-import static dev.minos.report.internal.html.Formats.count;
-
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,14 +23,6 @@ public final class StruckSteps {
 
     private Map<String, Long> strikesAt(String step) {
         return steps.computeIfAbsent(step, unused -> new HashMap<>());
-    }
-
-    /** A line on how far the crash points got; none if no step was learned. */
-    public List<String> lines() {
-        return steps.isEmpty()
-                ? List.of()
-                : List.of("Faults struck at " + struck() + " of the " + count(steps.size(), "step")
-                        + " by which the store changed its files.");
     }
 
     /** At how many steps a fault struck in an episode with a verdict. */

@@ -111,8 +111,7 @@ public final class CrashPointsTest {
                 CrashRecord.read(run),
                 QUICK,
                 passes,
-                passes ? Conclusion.EXPECTED : Conclusion.VIOLATED,
-                List.of());
+                passes ? Conclusion.EXPECTED : Conclusion.VIOLATED);
         points.learn(outcome);
         assertTrue(points.ended(outcome));
         return scenario;
@@ -195,8 +194,7 @@ public final class CrashPointsTest {
                 CrashRecord.read(run),
                 QUICK,
                 true,
-                Conclusion.EXPECTED,
-                List.of()));
+                Conclusion.EXPECTED));
         List<Scenario> all = new ArrayList<>();
         while (all.size() < 20 && points.hasMore(generator.context(DISKS, SPEED))) {
             Scenario scenario =

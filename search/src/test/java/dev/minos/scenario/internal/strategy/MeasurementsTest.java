@@ -39,11 +39,15 @@ final class MeasurementsTest {
     }
 
     private static Window fault(long from, long writes) {
+        return fault("isolate n1", from, from + 10, writes);
+    }
+
+    private static Window fault(String line, long from, long to, long writes) {
         return new Window(
                 1,
-                "isolate n1",
+                line,
                 from,
-                from + 10,
+                to,
                 Map.of(Workload.WRITE, new Window.Counts(5, writes, 5 - writes, 0)),
                 Window.Left.A_MAJORITY,
                 new Recovery(0, Map.of()),
@@ -67,8 +71,23 @@ final class MeasurementsTest {
         assertEquals(300, trial.tried(trial.timeout(SLOW), true, SLOW).timeout());
         assertEquals(
                 300,
-                trial.plausible(
-                        Measurements.election(List.of(fault(0, 5), fault(400_000_000, 5)), List.of(450_000_000L))));
+                trial.plausible(Measurements.election(
+                        List.of(fault(0, 5), fault("pause n2", 400_000_000, 500_000_000, 5)), List.of(450_000_000L))));
+    }
+
+    @Test
+    void anElectionCountsFromTheLossOfANodeThatIsStillAway() {
+        long millis = 1_000_000;
+        List<Window> faults = List.of(
+                fault("isolate n1", 0, 900 * millis, 5),
+                fault("slow all>all 5ms", 100 * millis, 3_000 * millis, 5),
+                fault("transfer n3", 1_000 * millis, 1_100 * millis, 5));
+        assertEquals(700, Measurements.election(faults, List.of(700 * millis, 1_010 * millis, 2_000 * millis)));
+    }
+
+    @Test
+    void aFaultUnderWhichTheStoreNeverServedLengthensNoDeadline() {
+        assertEquals(Failover.UNSEEN, Measurements.failover(12_000, 12_000, 3_000, 120_000));
     }
 
     @Test
@@ -123,11 +142,11 @@ final class MeasurementsTest {
 
     @Test
     void aStallWithoutANewLeaderIsNoFailover() {
-        assertFalse(NEW.after(USUAL.withFailover(Measurements.failover(464, 1_200, 0, NEW, 120_000)))
+        assertFalse(NEW.after(USUAL.withFailover(Measurements.failover(464, 1_200, 0, 120_000)))
                 .knowsFailover());
         assertEquals(
                 464,
-                NEW.after(USUAL.withFailover(Measurements.failover(464, 1_200, 600, NEW, 120_000)))
+                NEW.after(USUAL.withFailover(Measurements.failover(464, 1_200, 600, 120_000)))
                         .failover());
     }
 
@@ -136,7 +155,7 @@ final class MeasurementsTest {
         StoreProfile known = StoreProfile.assumed(464, 0, 0);
         assertEquals(
                 31_000,
-                known.after(USUAL.withFailover(Measurements.failover(12_000, 31_100, 31_000, known, 120_000)))
+                known.after(USUAL.withFailover(Measurements.failover(12_000, 31_100, 31_000, 120_000)))
                         .failover());
     }
 

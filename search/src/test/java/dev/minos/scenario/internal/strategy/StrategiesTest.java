@@ -27,7 +27,7 @@ import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.generate.Workloads;
-import dev.minos.scenario.internal.replication.Replication;
+import dev.minos.scenario.internal.replication.Walk;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.system.internal.spi.Promises;
@@ -81,8 +81,7 @@ final class StrategiesTest {
                 new CrashRecord(List.of(), List.of(), List.of(), List.of()),
                 SECOND,
                 true,
-                Conclusion.EXPECTED,
-                List.of());
+                Conclusion.EXPECTED);
     }
 
     /** Runs what is untried, as if n2 were isolated and these events occurred each time. */
@@ -122,7 +121,7 @@ final class StrategiesTest {
             Generator seeded = new Generator(ALL, seed);
             ClusterSettings cluster = new ClusterSettings(5, options, Set.of(Need.DISK));
             Set<Boolean> onLinks = new HashSet<>();
-            for (Strategy strategy : List.of(new Combinations(), new Outages(), new Replication(), new Chains())) {
+            for (Strategy strategy : List.of(new Outages(), new Walk(), new Chains())) {
                 for (int number = 0; number < 40; number++) {
                     Generator.Episode drawn = seeded.draw(number, cluster, LIGHT, strategy::draw);
                     if (drawn.parts().get(0).valueBytes() > 0) {
@@ -338,7 +337,7 @@ final class StrategiesTest {
     void aCostlyFinalCheckIsSharedByMoreFaults() {
 
         ClusterSettings plain = ClusterSettings.plain(ALL);
-        for (Strategy strategy : List.of(new Combinations(), new Chains())) {
+        for (Strategy strategy : List.of(new Chains())) {
             int few = 0;
             int many = 0;
             for (int draw = 0; draw < 30; draw++) {

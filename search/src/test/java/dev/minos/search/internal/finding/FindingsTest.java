@@ -258,6 +258,25 @@ final class FindingsTest {
     }
 
     @Test
+    void aSummaryNamesTheStoresVersionAndCommandButNoSecret(@TempDir Path out) throws Exception {
+        SearchRecord search = search(out, "", List.of(crash("crashed/nil")), "kill");
+        LocatedFinding finding = search.findings().get(0);
+        Files.writeString(
+                finding.run().resolve("system.yaml"),
+                "name: shelf\ncommand: [shelf, --token, hunter2, '--db=sql://me:hunter2@{host}', --password=hunter2]\n");
+        Path logs = Files.createDirectories(finding.run().resolve("nodes/n1"));
+        Files.writeString(
+                logs.resolve("node.log"), "java.version=17.0.2\n12:00 INFO version: 3.3.0-rc1, built today\n");
+
+        String summary = new BugReport(finding, search.starts().get(0)).markdown();
+
+        assertTrue(summary.startsWith("# shelf: "), summary);
+        assertTrue(summary.contains("version  its log says 'version: 3.3.0-rc1'\n"), summary);
+        assertTrue(summary.contains("command  shelf --token *** --db=sql://me:***@{host} --password=***\n"), summary);
+        assertEquals(1, Pattern.compile("at <init>").matcher(summary).results().count(), summary);
+    }
+
+    @Test
     void aReleasedEntryMatchesAndGetsANarrowerReplacement(@TempDir Path out) throws Exception {
         List<String> lines = search(out, accepting("exit/1", ""), List.of(crash("crashed/nil")), "kill", "delay kill")
                 .knownLines();
@@ -438,7 +457,9 @@ final class FindingsTest {
         SearchRecord search = search(out, "", crash, "kill");
         Path run = search.findings().get(0).run();
         assertFalse(FindingText.junit(search).contains("<b>"));
-        assertTrue(Files.readString(run.resolve("summary.md")).matches("# `[^`\n]*`\n\n( {4}.*\n)+"));
+        Files.readAllLines(run.resolve("summary.md")).stream()
+                .filter(line -> !line.startsWith("    "))
+                .forEach(line -> assertFalse(line.matches(".*(?<!\\\\)[<`*\\[].*"), line));
 
         String entry = Files.readString(run.resolve("known.yaml")).replace("reason: \"\"", "reason: reported");
         assertEquals(
@@ -526,7 +547,7 @@ final class FindingsTest {
         Generator.Episode drawn =
                 new Generator.Episode(1, new Strategy.Draft(TrafficProfile.USUAL, List.of()), parts, List.of());
         PlannedEpisode next = new PlannedEpisode(
-                new Repeat(), drawn, all.stream().map(RunResult::scenario).toList(), List.of(), Duration.ZERO);
+                new Repeat(), drawn, all.stream().map(RunResult::scenario).toList(), List.of());
         return EpisodeResult.of(next, all, kind -> !kind.key().startsWith("known"));
     }
 

@@ -7,6 +7,7 @@ import dev.minos.scenario.Conclusion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ final class SearchRecordTest {
                             1,
                             "",
                             3,
-                            none,
+                            Collections.nCopies(6, "0s +1s kill n1"),
                             none,
                             conclusion,
                             "",
@@ -116,7 +117,48 @@ final class SearchRecordTest {
                             List.of())),
                     Path.of(""));
         }
-        assertEquals("5 faults took effect in episodes with a verdict, 2.5 a minute.", search.faultRate());
+        assertTrue(search.coverageLine().startsWith("5 of 12 planned faults (2.5 a minute)"), search::coverageLine);
+        assertTrue(search.coverageLine().endsWith("; 1 episode had no verdict"), search::coverageLine);
+    }
+
+    @Test
+    void anEpisodeCountsOnlyForThePartOfItsPlanThatRan() {
+        List<String> none = List.of();
+        List<String> plan = Collections.nCopies(15, "0s +1s kill n1");
+        Map.of(3, Conclusion.UNKNOWN, 12, Conclusion.EXPECTED).forEach((faults, expected) -> {
+            SearchRecord search = new SearchRecord();
+            Entry.Time time = new Entry.Time(faults, Map.of(), 0);
+            for (int number = 1; number <= 3; number++) {
+                search.add(
+                        Entry.of(new Entry.Episode(
+                                number,
+                                "",
+                                5,
+                                plan,
+                                none,
+                                "expected",
+                                "",
+                                0,
+                                0,
+                                0,
+                                List.of("kill"),
+                                none,
+                                "",
+                                0,
+                                false,
+                                false,
+                                none,
+                                none,
+                                none,
+                                time,
+                                null,
+                                null,
+                                "",
+                                none)),
+                        Path.of(""));
+            }
+            assertEquals(expected, search.conclusion(), search::sentence);
+        });
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ final class StrategyTotalsTest {
                 1,
                 "registers",
                 3,
-                none,
+                Collections.nCopies(6, "0s +1s kill n1"),
                 none,
                 conclusion,
                 "",
@@ -55,8 +56,8 @@ final class StrategyTotalsTest {
 
         assertEquals(
                 List.of(
-                        Map.entry("chains", new StrategyTotals.Totals(2, 1, 6_000, 5, 2, 1)),
-                        Map.entry("lag", new StrategyTotals.Totals(1, 1, 1_000, 5, 2, 1))),
+                        Map.entry("chains", new StrategyTotals.Totals(2, 1, 6_000, 12, 5, 2, 1)),
+                        Map.entry("lag", new StrategyTotals.Totals(1, 1, 1_000, 6, 5, 2, 1))),
                 List.copyOf(search.strategies().entrySet()));
     }
 
@@ -70,7 +71,7 @@ final class StrategyTotalsTest {
         SearchRecord search = SearchRecord.read(List.of(directory));
 
         assertEquals(2, search.episodes());
-        assertEquals(Map.of("lag", new StrategyTotals.Totals(1, 1, 1_000, 5, 2, 0)), search.strategies());
+        assertEquals(Map.of("lag", new StrategyTotals.Totals(1, 1, 1_000, 6, 5, 2, 0)), search.strategies());
         String page = Files.readString(SearchPage.write(search, directory.resolve("report.html")));
         assertTrue(page.contains("<th scope=\"row\">lag</th>"), page);
     }

@@ -1,0 +1,98 @@
+package dev.minos.scenario.internal.replication;
+
+import dev.minos.fault.Trigger.Event;
+import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
+import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.FaultTemplate;
+import dev.minos.scenario.internal.generate.SearchParameters.Share;
+import dev.minos.scenario.internal.generate.Strategy;
+import dev.minos.scenario.internal.generate.TrafficProfile;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Takes one random minority after another away, so that the cluster seldom heals, the logs of its nodes differ, and writes
+ * depend on nodes that have just returned. It can run on every cluster. {@link WalkPlan} draws its steps.
+ */
+public final class Walk implements Strategy {
+    /** A walk is short, because a later fault may repair what only the final reads would show. */
+    private static final long USUAL_MILLIS = 10_000;
+
+    private static final int LEAST_STEPS = 3;
+    private static final int MOST_STEPS = 12;
+    /** So many walks get the larger share of a store that starts slowly. */
+    private static final int OPENING_WALKS = 16;
+
+    private List<String> services = List.of();
+    private int walks;
+
+    /** Returns whether the cluster can do without a minority at any time. */
+    static boolean sparesNodes(DrawContext context) {
+        return context.size() >= 3
+                && context.repertoire().failsOver()
+                && context.profile().failsOver()
+                && !context.faults(FaultTemplate::removesOne).isEmpty();
+    }
+
+    /** Returns whether its steps can also aim at the leader, and wait for elections. */
+    static boolean followsLeader(DrawContext context) {
+        return sparesNodes(context)
+                && context.elects()
+                && context.repertoire().events().containsAll(Set.of(Event.WRITE, Event.NEW_LEADER));
+    }
+
+    /** Returns walks of this length, for a store without services. */
+    public static Function<DrawContext, Draft> of(int steps) {
+        return context -> new Walk().draw(context, steps);
+    }
+
+    @Override
+    public String name() {
+        return "walk";
+    }
+
+    /** It is never 0, so that every cluster has something to run. */
+    @Override
+    public double share(DrawContext context) {
+        if (!followsLeader(context) || !context.affordsFailovers()) {
+            return context.anytimeFaults().isEmpty() ? Share.LEAST : Share.WALK_WITHOUT_ELECTIONS;
+        }
+        return Math.max(Share.WALK, walks < OPENING_WALKS ? context.profile().openingShare() : 0);
+    }
+
+    @Override
+    public boolean opens(DrawContext context) {
+        return followsLeader(context);
+    }
+
+    /** Snapshots test their transfer, but also repair replicas. Disks and clocks that can fail slow a heavy store down. */
+    @Override
+    public ClusterRequirements requirements(DrawContext usual) {
+        return followsLeader(usual)
+                ? new ClusterRequirements(
+                        walks % 3 == 2 ? 5 : 3,
+                        usual.profile().isHeavy() ? Set.of() : null,
+                        walks % 2 == 0 ? Snapshots.FREQUENT : Snapshots.AS_SHIPPED)
+                : ClusterRequirements.ANY;
+    }
+
+    @Override
+    public void started(List<String> running) {
+        services = List.copyOf(running);
+    }
+
+    @Override
+    public Draft draw(DrawContext context) {
+        walks++;
+        long fitting = Math.max(USUAL_MILLIS, context.profile().faultTime()) / context.failover();
+        return draw(context, (int) Math.max(LEAST_STEPS, Math.min(sparesNodes(context) ? MOST_STEPS : 0, fitting)));
+    }
+
+    private Draft draw(DrawContext context, int steps) {
+        return new Draft(
+                followsLeader(context) ? TrafficProfile.SPREAD : TrafficProfile.USUAL,
+                new WalkPlan(context, services).draw(steps));
+    }
+}
