@@ -22,6 +22,9 @@ import java.util.Map;
 
 /** Writes the episodes and findings of a search to its directory, and replays the findings. It is thread-safe. */
 final class EpisodeRecorder {
+    /** Only an unmeasured or a slow store gets longer for its final checks, which says little about later episodes. */
+    private static final long USUAL_DEADLINE_MILLIS = 30_000;
+
     private final Search.Settings settings;
     private final Scope scope;
     private final SearchDirectory directory;
@@ -93,7 +96,7 @@ final class EpisodeRecorder {
         // The first phase is the start of the cluster.
         Map<String, Long> phases = warm.phaseMillis();
         long checkMillis = phases.values().stream().skip(1).reduce(0L, Long::sum) - phases.getOrDefault("running", 0L);
-        longestCheckMillis = Math.max(longestCheckMillis, checkMillis);
+        longestCheckMillis = Math.max(longestCheckMillis, Math.min(checkMillis, USUAL_DEADLINE_MILLIS));
         FinishedEpisode finished = FinishedEpisode.read(judged, checkMillis);
         RunEvents events = finished.events();
 

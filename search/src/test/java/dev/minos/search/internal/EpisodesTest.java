@@ -265,7 +265,8 @@ final class EpisodesTest {
         Episodes episodes = new Episodes(THREE, scope(THREE), 1, new SearchRecord());
         ClusterUse use = new ClusterUse();
         pass(episodes, use, episodes.next(1, use), List.of(), run);
-        Scenario second = episodes.next(2, use).fitted();
+        assertEquals("walk", episodes.next(2, use).strategy());
+        Scenario second = episodes.next(3, use).fitted();
         assertEquals(second, ScenarioFile.parse("episode.yaml", ScenarioYaml.text(second)));
         assertEquals(Trigger.Event.NEW_LEADER, second.triggers().get(0).event());
         assertEquals(Duration.ofSeconds(90), second.timing().recoverWithin());

@@ -43,6 +43,11 @@ public final class Walk implements Strategy {
                 && context.repertoire().events().containsAll(Set.of(Event.WRITE, Event.NEW_LEADER));
     }
 
+    /** Returns whether a walk must still find out how long an election takes, and so cannot leave one to chance. */
+    static boolean awaitsFirstElection(DrawContext context) {
+        return followsLeader(context) && !context.profile().knowsFailover();
+    }
+
     /** Returns walks of this length, for a store without services. */
     public static Function<DrawContext, Draft> of(int steps) {
         return context -> new Walk().draw(context, steps);
@@ -86,8 +91,9 @@ public final class Walk implements Strategy {
     @Override
     public Draft draw(DrawContext context) {
         walks++;
+        boolean isLong = sparesNodes(context) && !awaitsFirstElection(context);
         long fitting = Math.max(USUAL_MILLIS, context.profile().faultTime()) / context.failover();
-        return draw(context, (int) Math.max(LEAST_STEPS, Math.min(sparesNodes(context) ? MOST_STEPS : 0, fitting)));
+        return draw(context, (int) Math.max(LEAST_STEPS, Math.min(isLong ? MOST_STEPS : 0, fitting)));
     }
 
     private Draft draw(DrawContext context, int steps) {

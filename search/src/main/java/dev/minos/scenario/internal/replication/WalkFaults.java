@@ -47,7 +47,9 @@ final class WalkFaults {
         List<FaultTemplate> possible = context.anytimeFaults(fault -> WAYS.contains(fault.kind())
                 && Set.of(Shape.NODE, Shape.FROM_NODE, Shape.TO_NODE).contains(fault.shape()));
         List<FaultKind> kinds = WAYS.stream().filter(kind -> uses(kind.verb())).toList();
-        ways = Choices.preferring(possible, way -> kinds.contains(way.kind()));
+        ways = Choices.preferring(
+                Choices.preferring(possible, way -> kinds.contains(way.kind())),
+                way -> !Walk.awaitsFirstElection(context) || way.removesOne());
         long mostDelay = Math.min(Millis.MOST_CHAIN_DELAY, context.profile().election() / 4);
         delay = option("slow links", FaultKind.SLOW, Shape.ALL_LINKS).isEmpty() ? 0 : choices.between(5, mostDelay);
         links.addAll(option("held link", FaultKind.CUT, Shape.LINK));
@@ -69,8 +71,9 @@ final class WalkFaults {
         return ways.stream().anyMatch(way -> way.effect().restarts());
     }
 
+    /** Until an election has been timed, a walk has only the faults under which one must come. */
     boolean uses(String option) {
-        return choices.either("walk with " + option, 1);
+        return !Walk.awaitsFirstElection(context) && choices.either("walk with " + option, 1);
     }
 
     private List<FaultTemplate> option(String name, FaultKind kind, Shape shape) {

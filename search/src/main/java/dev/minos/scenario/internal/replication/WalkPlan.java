@@ -109,7 +109,7 @@ final class WalkPlan {
     }
 
     private Step step(boolean changesMembers, boolean isLast) {
-        boolean takesLeader = choices.chance(0.5);
+        boolean takesLeader = Walk.awaitsFirstElection(context) || choices.chance(0.5);
         int count = losesMajority && !isLast && choices.chance(NOW_AND_THEN / 2)
                 ? spare + 1
                 : spare > 1 && choices.chance(NOW_AND_THEN) ? spare - 1 : spare;
@@ -175,9 +175,9 @@ final class WalkPlan {
             return When.instead(choices.between(election / 4.0, 1.5 * election))
                     .on(Event.WRITE, String.valueOf(FEW_WRITES), 0, patience(step));
         }
-        if (step.takesLeader && knowsLeader && choices.chance(0.5)) {
+        if (step.takesLeader && knowsLeader && (Walk.awaitsFirstElection(context) || choices.chance(0.5))) {
             long delay = choices.chance(0.5) ? 0 : choices.between(election / 20.0, (double) election);
-            return When.instead(0).onOrAnyway(Event.NEW_LEADER, delay, usualWait());
+            return When.instead(0).onOrAnyway(Event.NEW_LEADER, delay, patience(step));
         }
         When drained = When.instead(DRAINED + 3 * faults.delay);
         long writing = choices.between(MOST_WRITING / 200.0, (double) MOST_WRITING);

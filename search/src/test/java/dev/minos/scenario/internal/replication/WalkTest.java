@@ -147,6 +147,17 @@ final class WalkTest {
     }
 
     @Test
+    void untilAnElectionHasBeenTimedAWalkTakesTheLeaderAndWaitsForOne() {
+        for (Scenario walk : walks(generator, 3, StoreProfile.UNKNOWN, 10)) {
+            List<String> lines = walk.plan().lines();
+            assertTrue(lines.get(0).matches(".*: (isolate|pause|kill) it"), lines::toString);
+            Trigger next = Objects.requireNonNull(walk.plan().steps().get(1).trigger());
+            assertEquals(Trigger.Event.NEW_LEADER, next.event());
+            assertTrue(Objects.requireNonNull(next.limit()).toSeconds() >= 15, lines::toString);
+        }
+    }
+
+    @Test
     void aClusterThatCanSpareNoNodeHealsBetweenTheSteps() {
         for (Scenario walk : walks(generator, 1, SLOW, 10)) {
             assertTrue(removals(walk).stream().noneMatch(step -> step.start() == Plan.Start.INSTEAD));
