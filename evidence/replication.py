@@ -12,7 +12,7 @@ from pages import share, table
 from trials import Record, journal
 
 COLUMNS = ["search", "time in elections, log repair and catching up", "of that with five nodes",
-           "changes of the leader", "faults a minute", "episodes without a verdict", "of those, from overload"]
+           "changes of the leader a minute", "faults a minute", "episodes without a verdict", "of those, from overload"]
 
 # A plan with one of these is about the recovery of single nodes or of the whole cluster.
 OTHER_FAULTS = re.compile(r"on file |disk-(error|full)|torn-write|admin |(kill|stop|restart|unsync-drop) (all|others)")
@@ -34,17 +34,22 @@ def millis(episodes: list[Record]) -> int:
     return sum(episode["millis"] for episode in episodes)
 
 
+def part(episode: Record) -> float:
+    """Returns the part of its plan that took effect."""
+    return min(1, episode["time"]["faults"] / len(episode["plan"]))
+
+
 def row(name: str, episodes: list[Record]) -> list[str]:
     """An episode that could not run has no `time`."""
     judged = list(filter(is_judged, episodes))
-    aimed = list(filter(breaks_replication, episodes))
+    aimed = [{**episode, "millis": episode["millis"] * part(episode)} for episode in filter(breaks_replication, episodes)]
     undecided = [episode for episode in episodes if not is_judged(episode)]
     minutes = max((episode["time"]["afterMillis"] for episode in episodes if episode.get("time")), default=1) / 60_000
     return [
         name,
         f"{100 * millis(aimed) / max(1, millis(episodes)):.0f} %",
         f"{100 * millis([episode for episode in aimed if episode['nodes'] >= 5]) / max(1, millis(aimed)):.0f} %",
-        str(sum(episode["leaderChanges"] for episode in judged)),
+        f"{sum(episode['leaderChanges'] for episode in judged) / minutes:.1f}",
         f"{sum(episode['time']['faults'] for episode in judged) / minutes:.1f}",
         share(len(undecided), len(episodes)),
         str(sum("overloaded" in episode["reason"] for episode in undecided)),

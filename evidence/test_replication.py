@@ -24,4 +24,7 @@ class ReplicationTest(unittest.TestCase):
     def test_episodes_without_a_verdict_take_time_and_add_nothing(self) -> None:
         episodes = [episode(), episode(nodes=5, conclusion="violated"), episode(conclusion="failed", time=None),
                     episode(conclusion="unknown", reason="inconclusive, because this machine was overloaded")]
-        self.assertEqual(["a", "50 %", "50 %", "2", "4.0", "2 of 4 (50 %)", "1"], replication.row("a", episodes))
+        self.assertEqual(["a", "50 %", "50 %", "2.0", "4.0", "2 of 4 (50 %)", "1"], replication.row("a", episodes))
+
+    def test_an_episode_counts_only_for_the_part_of_its_plan_that_ran(self) -> None:
+        self.assertEqual("20 %", replication.row("a", [episode(plan=["0s +1s isolate it"] * 10)])[1])
