@@ -141,7 +141,7 @@ final class CoverageProperties {
 
     @Property(tries = 2)
     void theFirstChainsRunOnThreeNodesThatKeepTheirLogs(@ForAll long seed) throws IOException {
-        List<Scenario> chains = minutes(3, SimulatedStore.HEAVY_RAFT, seed).stream()
+        List<Scenario> chains = minutes(3, SimulatedStore.LIGHT_RAFT, seed).stream()
                 .filter(ran -> ran.episode().strategy().equals("chains"))
                 .map(ran -> ran.episode().fitted())
                 .limit(2)

@@ -4,6 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
@@ -108,7 +109,10 @@ final class Job extends ForwardingSystems {
     /** Returns the state of the running episode if that has long been waiting for the store, to serve or to converge. */
     Optional<RunState> waiting(StoreProfile profile) {
         long usual = Math.max(profile.check(), profile.start()) + FAILOVERS_OF_A_SUSPICION * profile.failover();
-        return warm.running().filter(state -> state.withoutWrite().toMillis() > usual);
+        // An episode that is still amid its faults mostly goes on soon, and would then compete with the new job.
+        long amidFaults = Math.max(usual, Timing.RECOVER_WITHIN.toMillis());
+        return warm.running()
+                .filter(state -> state.withoutWrite().toMillis() > (state.clientsShallStop() ? usual : amidFaults));
     }
 
     /** Returns a few words on what it is doing. */

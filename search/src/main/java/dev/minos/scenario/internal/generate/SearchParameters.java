@@ -28,12 +28,11 @@ public interface SearchParameters {
         /** The share of a strategy that has little left to find. */
         double LEAST = 0.01;
 
-        double WALK = 2;
+        double WALK = 1.2;
+        /** Such a store gets no chains, and the other strategies mostly wait for its restarts. */
+        double WALK_OF_HEAVY_STORE = 4;
+
         double WALK_WITHOUT_ELECTIONS = 0.3;
-        /** The first walks get a share that grows with the time of a start, up to this. */
-        double MOST_OPENING = 8;
-        /** The first episode of chains gets that share beside its own, and the next ones this part of it. */
-        double CHAINS_OF_OPENING = 0.25;
 
         double CHAINS = 1.3;
         double CHAINS_WITHOUT_LEADER = 0.25;
@@ -233,9 +232,6 @@ public interface SearchParameters {
 
         /** A store whose start takes this much processor time is heavy, and gets the least request rate. */
         long START_CPU_AT_LEAST_RATE = 1_500;
-
-        /** Each such time in the start of a cluster, beyond a free one, adds 1 to the opening share. */
-        long START_PER_OPENING_SHARE = 300;
 
         /** A fault under which the store must serve, and does not, outlasts the time that it has for that by this much. */
         long BEYOND_A_STALL = 1_000;

@@ -177,12 +177,6 @@ public record StoreProfile(
         return Math.max(Decay.STRONG, Math.min(1, Millis.USUAL_RECOVERY / (1.0 + Math.max(restart(), nodeStart))));
     }
 
-    /** The strategies that break replication begin with this share, since the others mostly restart nodes. */
-    public double openingShare() {
-        long costly = Math.max(0, start - Millis.FREE_RESTART);
-        return Math.min(Share.MOST_OPENING, (double) costly / Millis.START_PER_OPENING_SHARE);
-    }
-
     /** Returns whether a few of its clusters can keep the processors busy, as those of JVMs do. */
     public boolean isHeavy() {
         return startCpu >= Millis.START_CPU_AT_LEAST_RATE;

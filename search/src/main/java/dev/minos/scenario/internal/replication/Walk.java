@@ -22,8 +22,6 @@ public final class Walk implements Strategy {
 
     private static final int LEAST_STEPS = 3;
     private static final int MOST_STEPS = 12;
-    /** So many walks get the larger share of a store that starts slowly. */
-    private static final int OPENING_WALKS = 16;
 
     private List<String> services = List.of();
     private int walks;
@@ -64,7 +62,7 @@ public final class Walk implements Strategy {
         if (!followsLeader(context) || !context.affordsFailovers()) {
             return context.anytimeFaults().isEmpty() ? Share.LEAST : Share.WALK_WITHOUT_ELECTIONS;
         }
-        return Math.max(Share.WALK, walks < OPENING_WALKS ? context.profile().openingShare() : 0);
+        return context.profile().isHeavy() ? Share.WALK_OF_HEAVY_STORE : Share.WALK;
     }
 
     @Override

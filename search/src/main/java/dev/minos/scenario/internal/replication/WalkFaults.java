@@ -25,8 +25,10 @@ import java.util.function.Predicate;
 final class WalkFaults {
     private static final List<FaultKind> WAYS =
             List.of(FaultKind.ISOLATE, FaultKind.CUT, FaultKind.PAUSE, FaultKind.KILL, FaultKind.UNSYNC_DROP);
-    /** A held or a narrow link begins or ends at a step with this chance. */
-    private static final double LINK_CHANGES = 0.4;
+    /** The chances that a held or a narrow link begins at a step, and that it lasts for another. */
+    private static final double LINK_BEGINS = 0.2;
+
+    private static final double LINK_LASTS = 0.5;
     /** Only some clusters have the disks, clocks or packets that a family needs, so it weighs more there. */
     private static final int WEIGHT_WITH_MEANS = 6;
 
@@ -63,6 +65,15 @@ final class WalkFaults {
         others = rest.isEmpty() ? rest : family(rest).among(rest);
     }
 
+    static boolean removesNodes(Fault fault) {
+        Impact impact = FaultKind.of(fault).impact();
+        return impact.silencesLinks() || impact == Impact.PAUSES || impact == Impact.ENDS;
+    }
+
+    boolean takesNodesAway() {
+        return !ways.isEmpty();
+    }
+
     boolean changesMembers() {
         return !members.isEmpty();
     }
@@ -94,16 +105,14 @@ final class WalkFaults {
     }
 
     /** Draws a way to take nodes away; one that restarts them gets rarer by the time that this adds to a step. */
-    Optional<FaultTemplate> way(Predicate<FaultTemplate> isPreferred) {
+    FaultTemplate way(Predicate<FaultTemplate> isPreferred) {
         double ofRestarts =
                 context.failover() / (context.failover() + context.profile().restart() / 2.0);
-        return ways.isEmpty()
-                ? Optional.empty()
-                : Optional.of(choices.leastTried(
-                        "way among " + ways.stream().map(FaultTemplate::verb).toList(),
-                        Choices.preferring(ways, isPreferred),
-                        FaultTemplate::text,
-                        way -> way.weight() * (way.effect().restarts() ? ofRestarts : 1)));
+        return choices.leastTried(
+                "way among " + ways.stream().map(FaultTemplate::verb).toList(),
+                Choices.preferring(ways, isPreferred),
+                FaultTemplate::text,
+                way -> way.weight() * (way.effect().restarts() ? ofRestarts : 1));
     }
 
     /** Nodes that are cut off may keep their links to each other. */
@@ -135,7 +144,9 @@ final class WalkFaults {
     /** Returns the held and the narrow link of the next step. A link that is held for several delivers its bytes late. */
     List<Fault> nextLinks() {
         for (FaultTemplate link : links) {
-            if (choices.chance(LINK_CHANGES) && lastingLinks.remove(link) == null) {
+            if (!choices.chance(lastingLinks.containsKey(link) ? LINK_LASTS : LINK_BEGINS)) {
+                lastingLinks.remove(link);
+            } else if (!lastingLinks.containsKey(link)) {
                 lastingLinks.put(link, context.aim(link, choices.any(context.nodes())));
             }
         }

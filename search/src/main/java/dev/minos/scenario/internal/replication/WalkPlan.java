@@ -4,6 +4,7 @@ import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.FaultTemplate;
@@ -47,6 +48,8 @@ final class WalkPlan {
     private final long patience;
 
     private final List<Plan.Step> steps = new ArrayList<>();
+    /** Whether the previous step has left a node that must start. */
+    private boolean wasDown;
 
     /** What the store must do under the faults of a step. */
     private enum Service {
@@ -103,6 +106,8 @@ final class WalkPlan {
                                 && OF_LEADER.contains(start.trigger().event()));
                 add(start, step, next.latest() + election, 0);
                 start = next;
+                wasDown = step.together.stream()
+                        .anyMatch(fault -> FaultKind.of(fault).impact().restartsNodes());
             }
         }
         return steps;
@@ -114,31 +119,34 @@ final class WalkPlan {
                 ? spare + 1
                 : spare > 1 && choices.chance(NOW_AND_THEN) ? spare - 1 : spare;
         List<String> away = minority(count, takesLeader);
+        Optional<Fault> further = changesMembers
+                ? faults.atMember(away.get(0))
+                : !faults.takesNodesAway() || choices.chance(NOW_AND_THEN)
+                        ? faults.other(away.get(0), isLast)
+                        : Optional.empty();
         List<Fault> together = new ArrayList<>();
+        List<Fault> later = new ArrayList<>(further.stream().toList());
         boolean isOwed = false;
         if (!services.isEmpty() && choices.chance(NOW_AND_THEN)) {
             together.add(faults.atServices(services, away.get(0)));
-        } else {
+        } else if (!changesMembers && further.filter(WalkFaults::removesNodes).isPresent()) {
+            // Beside a minority, it would seldom leave a majority.
+            together.add(later.remove(0));
+        } else if (faults.takesNodesAway()) {
             // A leader that only hears nothing may go on sending heartbeats.
-            Optional<FaultTemplate> way = faults.way(one -> !isLast || one.shape() != Shape.TO_NODE);
-            way.ifPresent(one -> together.add(faults.removal(one, away)));
-            isOwed = way.filter(one -> one.shape() != Shape.TO_NODE).isPresent();
+            FaultTemplate way = faults.way(one -> !isLast || one.shape() != Shape.TO_NODE);
+            together.add(faults.removal(way, away));
+            isOwed = way.shape() != Shape.TO_NODE;
         }
         List<Fault> links = isLast ? List.of() : faults.nextLinks();
         together.addAll(links);
         faults.slowLinks().ifPresent(together::add);
-        List<Fault> later = new ArrayList<>();
-        if (changesMembers) {
-            faults.atMember(away.get(0)).ifPresent(later::add);
-        } else if (together.isEmpty() || choices.chance(NOW_AND_THEN)) {
-            faults.other(away.get(0), isLast).ifPresent(later::add);
-        }
         Service service = count > spare
                 ? Service.IMPOSSIBLE
                 : isOwed && links.isEmpty() && later.isEmpty() && !faults.changesMembers()
                         ? Service.OWED
                         : Service.POSSIBLE;
-        return new Step(together, later, takesLeader, service);
+        return new Step(together, later, takesLeader && isOwed, service);
     }
 
     /** Without a reported leader, the first node stands for it. */
@@ -183,7 +191,7 @@ final class WalkPlan {
         long writing = choices.between(MOST_WRITING / 200.0, (double) MOST_WRITING);
         return step.service == Service.OWED
                 ? drained.on(Event.WRITE, writing, patience)
-                : drained.onOrAnyway(Event.WRITE, writing, usualWait());
+                : drained.onOrAnyway(Event.WRITE, writing, patience(step));
     }
 
     /** The step ends while a node of the previous one returns. The next takes that node in place of the leader. */
@@ -196,14 +204,12 @@ final class WalkPlan {
         return When.instead(0).onOrAnyway(event, choices.between(1, election / 2.0), latest);
     }
 
+    /** A store that may have no majority gets only the time that it would need with one, also for a node that is starting. */
     private long patience(Step step) {
-        return step.service == Service.OWED ? patience : usualWait();
-    }
-
-    /** A majority should serve within this time, also if it needs a node that is starting. */
-    private long usualWait() {
-        return 2 * context.failover()
-                + (faults.restartsNodes() ? context.profile().restart() : 0);
+        long usual = (step.takesLeader ? 4 : 2) * context.failover();
+        return step.service == Service.OWED
+                ? patience
+                : usual + (wasDown ? context.profile().restart() : 0);
     }
 
     /** A step with a delay does not hold up the end of the previous one. */

@@ -66,9 +66,6 @@ final class ChainPlan {
     /** A store that has no reason not to serve gets this long to do so. */
     private final long patience;
 
-    /** Such a store needs seconds to take a node back, so it would not serve at all during a long chain. */
-    private final boolean isHeavy;
-
     private final @Nullable FaultTemplate removal;
 
     private final List<Plan.Step> steps = new ArrayList<>();
@@ -117,7 +114,6 @@ final class ChainPlan {
         nodes = cluster.nodes();
         election = (context.profile().election() + context.profile().slack()) * (cluster.isRelaxed() ? 2 : 1);
         restart = context.profile().restart();
-        isHeavy = context.profile().isHeavy();
         removal = context.repertoire().removal();
         patience = Math.max(8 * election + restart, context.patience()) + restart;
         // Over slow links a log always has a tail, and a node seldom has nothing but its snapshot.
@@ -216,7 +212,7 @@ final class ChainPlan {
         Event serving = seesElections ? Event.WRITE : Event.LEADER;
         Start start = opening(new Start(start(rest).on(serving, 0, patience), 0, Roles.LEADER));
         String node = Alias.IT;
-        for (long left = isHeavy ? choices.between(2, 4) : choices.between(3, 7); left > 0; left--) {
+        for (long left = choices.between(3, 7); left > 0; left--) {
             // What a leader has committed without this node shows only after the next election.
             left += left == 1 && start.roles() == Roles.ELECTED && !node.equals(Alias.IT) ? 1 : 0;
             FaultTemplate fault = start.roles() == Roles.CANDIDATE && choices.chance(Chance.DEAFEN_CANDIDATE)

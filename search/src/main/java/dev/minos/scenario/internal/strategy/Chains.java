@@ -11,7 +11,6 @@ import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import java.util.List;
-import java.util.Set;
 
 /** Many changes of the leader in one episode, with faults around each election. This finds most mistakes in consensus. */
 public final class Chains implements Strategy {
@@ -23,6 +22,8 @@ public final class Chains implements Strategy {
     static boolean suit(DrawContext context) {
         return context.affordsFailovers()
                 && context.size() >= 3
+                // Its nodes need seconds to return, so it would not serve at all during a chain.
+                && !context.profile().isHeavy()
                 && !context.repertoire().carriesMessages()
                 // Where a cut drops packets, TCP backs off for longer than the faults of a chain last.
                 && (!context.has(Need.PACKETS) || context.failover() > Millis.TCP_BACKOFF)
@@ -40,11 +41,7 @@ public final class Chains implements Strategy {
         if (!suit(context)) {
             return 0;
         }
-        double usual = context.repertoire().reportsLeader() ? Share.CHAINS : Share.CHAINS_WITHOUT_LEADER;
-        double part = opened == 0 ? 1 : Share.CHAINS_OF_OPENING;
-        return isOpening(context) && suitsShortChains(context.cluster())
-                ? usual + part * context.profile().openingShare()
-                : usual;
+        return context.repertoire().reportsLeader() ? Share.CHAINS : Share.CHAINS_WITHOUT_LEADER;
     }
 
     private boolean isOpening(DrawContext context) {
@@ -60,9 +57,7 @@ public final class Chains implements Strategy {
 
     @Override
     public ClusterRequirements requirements(DrawContext usual) {
-        // With disks that can fail, every chain restarts nodes, and a heavy store then has few elections.
-        Set<Need> needs = usual.profile().isHeavy() ? Set.of() : null;
-        return isOpening(usual) ? new ClusterRequirements(3, needs, Snapshots.AS_SHIPPED) : ClusterRequirements.ANY;
+        return isOpening(usual) ? new ClusterRequirements(3, null, Snapshots.AS_SHIPPED) : ClusterRequirements.ANY;
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class Lag implements Strategy {
         boolean hasUntried = !isEnough || (crashes < EARLY_CRASHES && canCrash(context));
         double ease = context.profile().ease();
         // A store that restarts slowly gets few episodes, and the other strategies seldom make it send a snapshot.
-        double first = Math.max(Share.LAG_GROWING, context.profile().openingShare());
+        double first = context.profile().isHeavy() ? Share.WALK_OF_HEAVY_STORE : Share.LAG_GROWING;
         double early = writes == 0 ? first : isEnough ? Share.LAG_UNTRIED * (2 - ease) : Share.LAG_GROWING;
         return !mayWork ? 0 : hasUntried ? early : Share.LAG;
     }

@@ -138,9 +138,7 @@ final class StrategiesTest {
     void theLagGrowsToALimitWhileSnapshotsAreLoggedAndTheFollowerReceivesNone() {
         assertEquals(List.of(300, 7500), lags(untried(new Lag(), DISKS, LIGHT, TAKEN)));
         Lag heavy = new Lag();
-        // Only the first has the share of the opening.
-        assertEquals(List.of(1200), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
-        assertEquals(List.of(7500), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
+        assertEquals(List.of(1200, 7500), lags(untried(heavy, DISKS, HEAVY, receipt("n3"))));
         assertEquals(List.of(), untried(heavy, DISKS, HEAVY));
         assertEquals(List.of(300), lags(untried(new Lag(), DISKS, LIGHT)));
     }
@@ -165,7 +163,7 @@ final class StrategiesTest {
 
     @Test
     void theFirstLagGoesBeforeChainsOnlyIfRestartsAreSlow() {
-        StoreProfile slow = StoreProfile.assumed(1_000, 2_500, 1_000);
+        StoreProfile slow = HEAVY.after(new StoreProfile.Start(5_000, 5_000));
         assertTrue(new Lag().share(generator.context(DISKS, slow)) > SearchParameters.Share.CHAINS);
         assertTrue(new Lag().share(generator.context(DISKS, LIGHT)) < SearchParameters.Share.CHAINS);
     }
