@@ -65,7 +65,7 @@ public final class Op {
         return append(Bytes.of(key), Bytes.of(suffix));
     }
 
-    /** For a put: the key expires after this time, by the leader's clock. */
+    /** For a put: the key expires after this time, by a monotonic clock. */
     public Op expiringAfter(Duration time) {
         return withLifetime("ttl", time.toMillis() + "ms");
     }

@@ -113,7 +113,7 @@ public final class Write {
         return ifValue(Bytes.of(value));
     }
 
-    /** The key expires after this time, by the leader's clock. From a millisecond to ten years. */
+    /** The key expires after this time, by a monotonic clock. From a millisecond to ten years. */
     public Write expiringAfter(Duration time) {
         if (kind != Kind.PUT || time.toMillis() < 1) {
             throw new IllegalArgumentException("only a put takes a time to live, which must be at least 1 ms");

@@ -5,6 +5,7 @@ import dev.minos.kv.http.internal.access.Guard;
 import dev.minos.kv.http.internal.access.LeaderClient;
 import dev.minos.kv.http.internal.access.Metrics;
 import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.access.Writes;
 import dev.minos.kv.http.internal.consul.ConsulApi;
 import dev.minos.kv.http.internal.handler.Routes;
 import dev.minos.kv.http.internal.handler.StoppableHandler;
@@ -261,6 +262,7 @@ public final class HttpServer implements AutoCloseable {
 
     private void act(HttpServerExchange exchange, Target target, Route route, byte[] body) {
         Forwarder.keep(exchange, body);
+        Writes.begin(exchange);
         route.action().run(exchange, target, body);
     }
 

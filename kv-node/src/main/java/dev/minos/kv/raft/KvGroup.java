@@ -10,6 +10,7 @@ import dev.minos.kv.raft.internal.group.HeavyWrites;
 import dev.minos.kv.raft.internal.group.Join;
 import dev.minos.kv.raft.internal.group.KvStateMachine;
 import dev.minos.kv.raft.internal.group.LeaderCheck;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.raft.internal.group.MemberCheck;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.raft.internal.group.ProgressMonitor;
@@ -191,6 +192,11 @@ public final class KvGroup {
         return heavy.submit(command, () -> checked.write(command, check, conflicts, executor));
     }
 
+    /** The clock of the deadlines in this group's commands. */
+    public LogClock clock() {
+        return machine.clock();
+    }
+
     /** Whether more entries are under way than small writes cause while the log keeps up. */
     public boolean isBacklogged() {
         return entries.isBacklogged() || consulEntries.isBacklogged();
@@ -201,9 +207,10 @@ public final class KvGroup {
     }
 
     private CompletableFuture<Result> propose(Command command, BooleanSupplier isCurrent) {
-        Proposal proposal = new Proposal(command, () -> {
+        long began = System.nanoTime();
+        Proposal proposal = new Proposal(command, clock().now(), () -> {
             checked.appending(command);
-            return isCurrent.getAsBoolean();
+            return isCurrent.getAsBoolean() && !clock().hasFollowedSince(began);
         });
         CompletableFuture<RaftClientReply> reply;
         handingOver.readLock().lock();

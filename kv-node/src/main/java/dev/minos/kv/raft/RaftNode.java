@@ -298,7 +298,7 @@ public final class RaftNode implements AutoCloseable {
                         settings.electionMin()),
                 new Watchdog(observers.connections(), this.groups, ending),
                 new FastFailover(server, this.groups, observers, settings.electionMin()),
-                new Expirer(this.groups, settings.clock()),
+                new Expirer(this.groups),
                 new Scrubber(this.groups),
                 new Reclaimer(this.groups),
                 new Balancer(this.groups));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param electionMin a follower that heard nothing for a time between these two campaigns
  * @param snapshotEvery log entries between two snapshots
  * @param segmentBytes the size of a log file; only whole files are dropped after a snapshot
- * @param clock determines when keys expire
+ * @param clock the wall clock, by which clients see and give deadlines
  * @param interference test hooks between the node and Raft
  * @param tls both ends of every connection present a certificate; null for plain text
  * @param writeTimeout after this a write that is still pending is reported as indeterminate

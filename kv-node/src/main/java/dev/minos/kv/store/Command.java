@@ -69,7 +69,7 @@ public sealed interface Command {
     /**
      * Creates a lease. Its id is {@link LeaseState#id(long, int, int)} of the command's log index.
      *
-     * @param nowMillis by the proposer's clock
+     * @param nowMillis by the clock of the log
      * @param owner the name of the token that requested it; empty where there are no tokens
      */
     record GrantLease(

@@ -12,6 +12,7 @@ import static dev.minos.kv.store.internal.Fields.writeSession;
 import static dev.minos.kv.store.internal.Fields.writeTransaction;
 
 import dev.minos.kv.store.internal.ConsulFields;
+import dev.minos.kv.store.internal.LogTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commands as bytes. The first byte is the format's version, so that a newer node can still read an old log. A command is
@@ -43,7 +45,16 @@ public final class CommandCodec {
     private static final int SHARED = 13;
     private static final int GRACE_SUFFIX = 1;
 
+    private static final int TIME_SUFFIX = 2;
+
     private CommandCodec() {}
+
+    /**
+     * The content of a log entry.
+     *
+     * @param time null from builds up to 0.7.0, which also ignore it
+     */
+    public record Timed(Command command, @Nullable LogTime time) {}
 
     /** The oldest format that can express a command. */
     public static int formatOf(Command command) {
@@ -72,10 +83,20 @@ public final class CommandCodec {
     }
 
     public static byte[] encode(Command command) {
+        return encode(new Timed(command, null));
+    }
+
+    public static byte[] encode(Timed entry) {
+        Command command = entry.command();
+        LogTime time = entry.time();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeByte(formatOf(command));
             encode(command, out);
+            if (time != null) {
+                out.writeByte(TIME_SUFFIX);
+                out.write(time.encode());
+            }
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -153,6 +174,11 @@ public final class CommandCodec {
 
     /** @throws IOException when the bytes are no command of a format that this node knows */
     public static Command decode(byte[] bytes) throws IOException {
+        return decodeTimed(bytes).command();
+    }
+
+    /** As {@link #decode}, with the time. */
+    public static Timed decodeTimed(byte[] bytes) throws IOException {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
             if (format < 1 || format > FORMAT) {
@@ -160,7 +186,7 @@ public final class CommandCodec {
                         "a log entry of format " + format + "; this node supports formats 1 to " + FORMAT);
             }
             int kind = in.readUnsignedByte();
-            return switch (kind) {
+            Command command = switch (kind) {
                 case WRITE -> decodeWrite(in);
                 case BARRIER -> new Command.Barrier();
                 case TOGETHER -> decodeTogether(in);
@@ -178,6 +204,7 @@ public final class CommandCodec {
                 case CONSUL -> new Command.Consul(ConsulFields.read(in));
                 default -> throw new IOException("a log entry of unknown kind " + kind);
             };
+            return new Timed(command, in.available() < LogTime.BYTES ? null : LogTime.decode(bytes));
         }
     }
 

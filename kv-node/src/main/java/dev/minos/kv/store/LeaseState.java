@@ -3,7 +3,7 @@ package dev.minos.kv.store;
 /**
  * A lease as the store holds it.
  *
- * @param expiresMillis since 1970, by the clock of the leader that last extended it
+ * @param expiresMillis by the clock of the log, which may differ from the wall clock
  * @param keys how many keys are attached
  * @param owner the name of the token that was granted it; empty where there are no tokens
  */

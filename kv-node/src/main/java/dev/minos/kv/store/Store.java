@@ -13,6 +13,7 @@ import dev.minos.kv.store.internal.Heads;
 import dev.minos.kv.store.internal.Keys;
 import dev.minos.kv.store.internal.Leases;
 import dev.minos.kv.store.internal.Locks;
+import dev.minos.kv.store.internal.LogTime;
 import dev.minos.kv.store.internal.Quota;
 import dev.minos.kv.store.internal.Receipts;
 import dev.minos.kv.store.internal.Records;
@@ -78,6 +79,7 @@ public final class Store implements AutoCloseable {
     private final Lock applying = new ReentrantLock(true);
 
     private Position applied;
+    private volatile @Nullable LogTime time;
     private volatile Usage usage;
 
     private Store(Options options, RocksDB db, StoreLimits limits) throws RocksDBException {
@@ -86,6 +88,7 @@ public final class Store implements AutoCloseable {
         this.withoutLog = new WriteOptions().setDisableWAL(true);
         byte[] stored = db.get(APPLIED);
         this.applied = position(stored);
+        this.time = LogTime.decode(db.get(LogTime.KEY));
         this.heads = new Heads(db);
         this.events = new EventLog(db, limits.events(), limits.eventBytes(), applied.index());
         if (stored == null || stored.length == APPLIED_BYTES) {
@@ -136,6 +139,11 @@ public final class Store implements AutoCloseable {
     /** The last position whose effect the store holds. Only the applying thread sees the newest. */
     public Position applied() {
         return applied;
+    }
+
+    /** The time of the last command; null if it had none. */
+    public @Nullable LogTime time() {
+        return time;
     }
 
     public @Nullable Entry get(byte[] key) {
@@ -355,11 +363,17 @@ public final class Store implements AutoCloseable {
 
     /** Applies the command of the log entry at this position; only ever called with growing positions. */
     public Result apply(Position position, Command command) {
+        return apply(position, new CommandCodec.Timed(command, null));
+    }
+
+    /** The same with the entry's time, on which no result depends. */
+    public Result apply(Position position, CommandCodec.Timed entry) {
         if (position.index() <= applied.index()) {
             throw new IllegalArgumentException(position + " is already applied, the store is at " + applied);
         }
         try (WriteBatch batch = new WriteBatch()) {
-            Result result = write(position, command, batch);
+            record(entry.time(), batch);
+            Result result = write(position, entry.command(), batch);
             long state = stateBytes();
             usage = new Usage(state, usage.garbageBytes() + usage.stateBytes() + batch.getDataSize() - state);
             if (quota.limit() > 0) {
@@ -371,6 +385,15 @@ public final class Store implements AutoCloseable {
         } catch (RocksDBException e) {
             throw new StoreException("applying " + position + " failed", e);
         }
+    }
+
+    private void record(@Nullable LogTime next, WriteBatch batch) throws RocksDBException {
+        if (next != null) {
+            batch.put(LogTime.KEY, next.encode());
+        } else if (time != null) {
+            batch.delete(LogTime.KEY);
+        }
+        time = next;
     }
 
     private Result write(Position position, Command command, WriteBatch batch) throws RocksDBException {

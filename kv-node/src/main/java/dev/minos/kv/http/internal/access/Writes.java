@@ -22,6 +22,7 @@ import dev.minos.kv.store.internal.consul.Request;
 import dev.minos.kv.store.internal.consul.Trial;
 import dev.minos.kv.store.internal.txn.Evaluation;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.AttachmentKey;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.util.List;
@@ -43,6 +44,13 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
 
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
+
+    private static final AttachmentKey<Long> BEGAN_NANOS = AttachmentKey.create(Long.class);
+
+    /** Called before each attempt to handle a request, and so before its deadlines are computed. */
+    public static void begin(HttpServerExchange exchange) {
+        exchange.putAttachment(BEGAN_NANOS, System.nanoTime());
+    }
 
     /** An authorized command with its group. Only {@link #admit} makes one, so no write bypasses the {@link Guard}. */
     public static final class Admitted {
@@ -73,7 +81,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (!supports(exchange, group, CommandCodec.formatOf(command))) {
             return;
         }
-        if (!group.leads()) {
+        if (!group.leads() || group.clock().hasFollowedSince(exchange.getAttachment(BEGAN_NANOS))) {
             replies.notLeader(exchange, group);
             return;
         }

@@ -7,7 +7,7 @@ import dev.minos.kv.http.internal.request.Route.Access;
 import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.raft.RaftNode;
-import java.time.InstantSource;
+import dev.minos.kv.raft.internal.group.LogClock;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +20,8 @@ public final class ConsulApi implements AutoCloseable {
     public ConsulApi(RaftNode raft, Replies replies, Reads reads) {
         this.queries = new Queries(raft, replies, reads);
         Writes writes = new Writes(raft, replies, replies.limits());
-        InstantSource clock = InstantSource.system();
+        // Only sessions and locks have deadlines, and they need a cluster with one group.
+        LogClock clock = raft.groups().get(0).clock();
         KvRoutes keys = new KvRoutes(queries, writes, replies.limits(), clock);
         TxnRoute txns = new TxnRoute(raft, queries, writes, replies.limits(), clock);
         SessionRoutes sessions = new SessionRoutes(raft, queries, writes, clock);

@@ -8,6 +8,7 @@ import dev.minos.kv.http.internal.request.Target;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.response.Responses.Response;
 import dev.minos.kv.internal.body.Body;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result;
@@ -18,7 +19,6 @@ import dev.minos.kv.store.internal.consul.Operation;
 import dev.minos.kv.store.internal.consul.Request;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv/}. Called on worker threads. */
-record KvRoutes(Queries queries, Writes writes, Limits limits, InstantSource clock) {
+record KvRoutes(Queries queries, Writes writes, Limits limits, LogClock clock) {
     void get(HttpServerExchange exchange, Target target) {
         Query query;
         if (Parameters.has(target, "keys")) {

@@ -9,6 +9,7 @@ import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.internal.body.JsonBody;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.internal.View;
@@ -17,7 +18,6 @@ import dev.minos.kv.store.internal.consul.Request;
 import io.undertow.server.HttpServerExchange;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,10 +47,10 @@ final class SessionRoutes {
     private final KvGroup group;
     private final Queries queries;
     private final Writes writes;
-    private final InstantSource clock;
+    private final LogClock clock;
     private final SecureRandom random = new SecureRandom();
 
-    SessionRoutes(RaftNode raft, Queries queries, Writes writes, InstantSource clock) {
+    SessionRoutes(RaftNode raft, Queries queries, Writes writes, LogClock clock) {
         this.raft = raft;
         this.group = raft.groups().get(0);
         this.queries = queries;

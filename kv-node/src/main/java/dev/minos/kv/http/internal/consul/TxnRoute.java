@@ -15,6 +15,7 @@ import dev.minos.kv.internal.body.JsonBody;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.internal.consul.Answer;
@@ -23,7 +24,6 @@ import dev.minos.kv.store.internal.consul.Request;
 import dev.minos.kv.store.internal.consul.Trial;
 import dev.minos.kv.store.internal.txn.Evaluation;
 import io.undertow.server.HttpServerExchange;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code PUT /v1/txn}, with the verbs for keys. Called on worker threads. */
-record TxnRoute(RaftNode raft, Queries queries, Writes writes, Limits limits, InstantSource clock) {
+record TxnRoute(RaftNode raft, Queries queries, Writes writes, Limits limits, LogClock clock) {
     /** As in current releases of Consul; Vault relies on it. */
     private static final int MOST_OPERATIONS = 128;
 

@@ -22,7 +22,6 @@ import dev.minos.kv.store.Result;
 import dev.minos.kv.store.internal.consul.Attributes;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,15 +35,13 @@ final class KeyHandler {
     private final Reads reads;
     private final ValueResponses values;
     private final Limits limits;
-    private final InstantSource clock;
 
-    KeyHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, Limits limits, InstantSource clock) {
+    KeyHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, Limits limits) {
         this.raft = raft;
         this.writes = writes;
         this.reads = reads;
         this.values = new ValueResponses(replies, limits);
         this.limits = limits;
-        this.clock = clock;
     }
 
     void get(HttpServerExchange exchange, Target target) {
@@ -62,7 +59,13 @@ final class KeyHandler {
 
     void put(HttpServerExchange exchange, Target target, byte[] body) {
         SizeCheck.value(body, limits);
-        Change change = Lifetimes.put(key(target), body, target.text("ttl"), target.text("lease"), clock);
+        byte[] key = key(target);
+        Change change = Lifetimes.put(
+                key,
+                body,
+                target.text("ttl"),
+                target.text("lease"),
+                raft.groupOf(key).clock());
         String flags = target.text("flags");
         if (flags != null) {
             Attributes given = Attributes.ofFlags(Target.unsigned(flags, "flags"));

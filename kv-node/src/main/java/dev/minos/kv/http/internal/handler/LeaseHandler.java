@@ -21,7 +21,6 @@ import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result;
 import io.undertow.server.HttpServerExchange;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Grants, extends, shows and revokes leases. Called on worker threads. */
-record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, InstantSource clock) {
+record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes) {
     private static final int LEASE_FORMAT = 2;
     private static final int LISTED_LEASES = 100;
     private static final int LISTED_BYTES = 256 << 10;
@@ -51,8 +50,8 @@ record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, 
         KvGroup group = key == null ? raft.groups().get(0) : raft.groupOf(key);
         int groups = raft.groups().size();
         String owner = Objects.requireNonNullElse(Guard.owner(exchange), "");
-        Command grant =
-                new Command.GrantLease(ttl, clock.millis(), owner, group.number(), groups, Writes.session(exchange));
+        Command grant = new Command.GrantLease(
+                ttl, group.clock().millis(), owner, group.number(), groups, Writes.session(exchange));
         writes.submit(
                 exchange,
                 writes.admit(exchange, grant),
@@ -65,7 +64,7 @@ record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, 
         long id = id(target);
         change(
                 exchange,
-                new Command.KeepAlive(id, clock.millis()),
+                new Command.KeepAlive(id, writes.groupOfLease(id).clock().millis()),
                 result -> Replies.sendJson(exchange, 200, terms(id, ((Result.KeptAlive) result).ttlMillis())));
     }
 
@@ -91,11 +90,11 @@ record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, 
             for (KvGroup group : raft.groups()) {
                 leases.addAll(Objects.requireNonNull(group.read(store -> store.leases(LISTED_LEASES + 1))));
             }
-            leases.sort(Comparator.comparingLong(LeaseState::expiresMillis));
+            leases.sort(Comparator.comparing(this::expires));
             List<Map<String, Object>> listed = new ArrayList<>();
             for (LeaseState lease : leases.subList(0, Math.min(leases.size(), LISTED_LEASES))) {
                 Map<String, Object> item = terms(lease.id(), lease.ttlMillis());
-                item.put("expires", Instant.ofEpochMilli(lease.expiresMillis()).toString());
+                item.put("expires", expires(lease).toString());
                 item.put("keyCount", lease.keys());
                 listed.add(item);
             }
@@ -148,10 +147,14 @@ record LeaseHandler(RaftNode raft, Replies replies, Reads reads, Writes writes, 
             listed.add(item);
         }
         Map<String, Object> body = terms(id, lease.ttlMillis());
-        body.put("expires", Instant.ofEpochMilli(lease.expiresMillis()).toString());
+        body.put("expires", expires(lease).toString());
         body.put("keys", listed);
         body.put("more", more);
         return Response.json(200, body);
+    }
+
+    private Instant expires(LeaseState lease) {
+        return writes.groupOfLease(lease.id()).clock().onWallClock(lease.expiresMillis());
     }
 
     private static List<byte[]> keys(KvGroup group, long id, Predicate<byte[]> filter, long maxBytes) {

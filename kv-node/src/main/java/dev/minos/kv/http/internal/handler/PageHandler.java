@@ -81,9 +81,8 @@ record PageHandler(RaftNode raft, Replies replies, Reads reads) {
         return merged;
     }
 
-    private static Response json(MergedPage page) {
-        List<Map<String, Object>> keys =
-                page.items().stream().map(PageHandler::json).toList();
+    private Response json(MergedPage page) {
+        List<Map<String, Object>> keys = page.items().stream().map(this::json).toList();
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("keys", keys);
         body.put("more", page.more());
@@ -91,12 +90,12 @@ record PageHandler(RaftNode raft, Replies replies, Reads reads) {
         return Response.json(200, body);
     }
 
-    private static Map<String, Object> json(Page.Item item) {
+    private Map<String, Object> json(Page.Item item) {
         Map<String, Object> json = new LinkedHashMap<>();
         ServerJson.put(json, "key", item.key());
         ServerJson.put(json, "value", item.entry().value());
         json.put("version", item.entry().version());
-        Lifetimes.describe(item.entry(), json);
+        Lifetimes.describe(item.entry(), raft.groupOf(item.key()).clock(), json);
         UUID session = Attributes.of(item.entry()).session();
         if (session != null) {
             json.put("session", session);

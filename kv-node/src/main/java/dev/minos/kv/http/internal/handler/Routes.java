@@ -12,7 +12,6 @@ import dev.minos.kv.http.internal.request.Route.Access;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.watch.WatchHandler;
 import dev.minos.kv.raft.RaftNode;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -39,11 +38,10 @@ public final class Routes {
             IdentityHandler identity,
             Executor executor) {
         Reads reads = new Reads(raft, replies, leaders, executor);
-        InstantSource clock = InstantSource.system();
         Writes writes = new Writes(raft, replies, limits);
-        KeyHandler keys = new KeyHandler(raft, replies, reads, writes, limits, clock);
-        TxnHandler txns = new TxnHandler(replies, writes, limits, clock);
-        LeaseHandler leases = new LeaseHandler(raft, replies, reads, writes, clock);
+        KeyHandler keys = new KeyHandler(raft, replies, reads, writes, limits);
+        TxnHandler txns = new TxnHandler(raft, replies, writes, limits);
+        LeaseHandler leases = new LeaseHandler(raft, replies, reads, writes);
         PageHandler pages = new PageHandler(raft, replies, reads);
         StatusHandler status = new StatusHandler(raft, metrics, watches);
         HealthHandler health = new HealthHandler(raft, reads, executor);

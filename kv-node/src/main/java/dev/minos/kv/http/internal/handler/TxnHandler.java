@@ -14,6 +14,8 @@ import dev.minos.kv.http.internal.response.Responses;
 import dev.minos.kv.http.internal.response.Responses.Response;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result;
@@ -21,7 +23,6 @@ import dev.minos.kv.store.internal.txn.Evaluation;
 import dev.minos.kv.store.internal.txn.OperationResult;
 import dev.minos.kv.store.internal.txn.Transaction;
 import io.undertow.server.HttpServerExchange;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Writes of several keys in one log entry: {@code POST /txn}, and deleting by prefix. Called on worker threads. */
-record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource clock) {
+record TxnHandler(RaftNode raft, Replies replies, Writes writes, Limits limits) {
     /** Transactions that read no more than this do not wait for memory before they run. */
     private static final int SMALL_READ_BYTES = 16 << 10;
 
@@ -39,7 +40,7 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
 
     void post(HttpServerExchange exchange, byte[] body) {
         Conditions.refuse(exchange, "the conditions of a transaction belong in \"compare\"");
-        Transaction transaction = TxnParser.parse(body, limits, clock);
+        Transaction transaction = TxnParser.parse(body, limits, this::clock);
         Command.Txn txn = new Command.Txn(transaction, limits.valueBytes(), Writes.session(exchange));
         Writes.Admitted write = writes.admit(exchange, txn);
         KvGroup group = write.group();
@@ -62,6 +63,10 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
                 replies.writeFailed(exchange, group, e);
             }
         });
+    }
+
+    private LogClock clock(byte[] key) {
+        return raft.groupOf(key).clock();
     }
 
     /** The memory for the response of a branch if it ran now; 0 if it would read too little for that to matter. */
@@ -106,7 +111,7 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
         return Response.json(200, body);
     }
 
-    private static Response response(Transaction transaction, Result.Transacted done, List<OperationResult> results) {
+    private Response response(Transaction transaction, Result.Transacted done, List<OperationResult> results) {
         List<Transaction.Operation> branch = done.succeeded() ? transaction.success() : transaction.failure();
         List<Map<String, Object>> listed = new ArrayList<>();
         for (int i = 0; i < branch.size(); i++) {
@@ -124,7 +129,7 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
         return body;
     }
 
-    private static Map<String, Object> json(Transaction.Operation operation, OperationResult result) {
+    private Map<String, Object> json(Transaction.Operation operation, OperationResult result) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("op", operation.kind().name().toLowerCase(Locale.ROOT));
         ServerJson.put(json, "key", operation.key());
@@ -138,7 +143,7 @@ record TxnHandler(Replies replies, Writes writes, Limits limits, InstantSource c
                 } else {
                     ServerJson.put(json, "value", read.value());
                     json.put("version", read.version());
-                    Lifetimes.describe(read, json);
+                    Lifetimes.describe(read, clock(operation.key()), json);
                 }
             }
         }

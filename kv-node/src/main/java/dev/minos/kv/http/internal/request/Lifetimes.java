@@ -1,12 +1,13 @@
 package dev.minos.kv.http.internal.request;
 
 import dev.minos.kv.http.Durations;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
+import dev.minos.kv.store.internal.LogTime;
 import dev.minos.kv.store.internal.consul.Attributes;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,7 @@ public final class Lifetimes {
     private Lifetimes() {}
 
     /** A put with a time to live, a lease or neither. */
-    public static Change put(
-            byte[] key, byte[] value, @Nullable String ttl, @Nullable String lease, InstantSource clock) {
+    public static Change put(byte[] key, byte[] value, @Nullable String ttl, @Nullable String lease, LogClock clock) {
         if (ttl != null && lease != null) {
             throw new BadRequestException("a key can have a ttl or a lease, not both");
         }
@@ -31,8 +31,9 @@ public final class Lifetimes {
     }
 
     /** A put that ends at a time as {@link #describe} gives it, so that a client keeps an expiry without a clock of its own. */
-    static Change putUntil(byte[] key, byte[] value, String expires, InstantSource clock) {
-        Instant now = clock.instant();
+    static Change putUntil(byte[] key, byte[] value, String expires, LogClock clock) {
+        LogTime time = clock.now();
+        Instant now = time.onWallClock(time.millis());
         Instant end;
         try {
             end = Instant.parse(expires);
@@ -42,7 +43,8 @@ public final class Lifetimes {
         if (end.isAfter(now.plus(LONGEST))) {
             throw new BadRequestException("\"expires\" is more than ten years from now");
         }
-        return new Change(key, value, (end.isBefore(now) ? now : end).toEpochMilli(), Change.NO_LEASE);
+        return new Change(
+                key, value, (end.isBefore(now) ? now : end).toEpochMilli() - time.wallAheadMillis(), Change.NO_LEASE);
     }
 
     public static Duration ttl(String text) {
@@ -66,9 +68,9 @@ public final class Lifetimes {
     }
 
     /** Adds {@code expires} or {@code lease}, and {@code flags}, to the JSON of a key that has them. */
-    public static void describe(Entry entry, Map<String, Object> json) {
+    public static void describe(Entry entry, LogClock clock, Map<String, Object> json) {
         if (entry.expiresMillis() != Change.NEVER) {
-            json.put("expires", Instant.ofEpochMilli(entry.expiresMillis()).toString());
+            json.put("expires", clock.onWallClock(entry.expiresMillis()).toString());
         } else if (entry.lease() != Change.NO_LEASE) {
             json.put("lease", entry.lease());
         }

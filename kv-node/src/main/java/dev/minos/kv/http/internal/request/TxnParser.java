@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.minos.kv.http.Limits;
+import dev.minos.kv.raft.internal.group.LogClock;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.internal.txn.Transaction;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the body of {@code POST /txn}. Every complaint names its line. One thread, one body. */
@@ -31,21 +32,21 @@ public final class TxnParser {
 
     private final JsonParser json;
     private final Limits limits;
-    private final InstantSource clock;
+    private final Function<byte[], LogClock> clocks;
     private int elements;
     private long bytes;
     /** Where the element begins that is being interpreted; 0 while tokens are read. */
     private int elementLine;
 
-    private TxnParser(JsonParser json, Limits limits, InstantSource clock) {
+    private TxnParser(JsonParser json, Limits limits, Function<byte[], LogClock> clocks) {
         this.json = json;
         this.limits = limits;
-        this.clock = clock;
+        this.clocks = clocks;
     }
 
-    public static Transaction parse(byte[] body, Limits limits, InstantSource clock) {
+    public static Transaction parse(byte[] body, Limits limits, Function<byte[], LogClock> clocks) {
         return ServerJson.read(body, json -> {
-            TxnParser parser = new TxnParser(json, limits, clock);
+            TxnParser parser = new TxnParser(json, limits, clocks);
             try {
                 return parser.transaction();
             } catch (BadRequestException e) {
@@ -180,13 +181,13 @@ public final class TxnParser {
                     || fields.containsKey("lease")) {
                 throw new BadRequestException("only a put without \"ttl\" and \"lease\" takes \"expires\"");
             }
-            return new Transaction.Operation(kind, Lifetimes.putUntil(key, value, expires, clock));
+            return new Transaction.Operation(kind, Lifetimes.putUntil(key, value, expires, clocks.apply(key)));
         }
         return new Transaction.Operation(
                 kind,
                 value == null
                         ? Change.delete(key)
-                        : Lifetimes.put(key, value, fields.get("ttl"), fields.get("lease"), clock));
+                        : Lifetimes.put(key, value, fields.get("ttl"), fields.get("lease"), clocks.apply(key)));
     }
 
     private byte[] key(Map<String, String> fields) {

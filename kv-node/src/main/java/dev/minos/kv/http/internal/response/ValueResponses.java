@@ -18,7 +18,6 @@ import dev.minos.kv.store.internal.consul.Attributes;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -51,7 +50,7 @@ public final class ValueResponses {
                     long index = group.appliedIndex();
                     Entry entry = group.read(store -> store.get(key));
                     replies.mark(exchange, group, index);
-                    return response(exchange, key, entry, conditions);
+                    return response(exchange, group, key, entry, conditions);
                 },
                 load,
                 failure -> replies.readFailed(exchange, group, failure));
@@ -73,21 +72,23 @@ public final class ValueResponses {
                 return false;
             }
             replies.mark(exchange, group, index);
-            Responses.send(exchange, response(exchange, key, entry, conditions));
+            Responses.send(exchange, response(exchange, group, key, entry, conditions));
             return true;
         };
     }
 
     /** Preconditions apply only where the response would otherwise be 200 (RFC 9110 §13.2.1). */
     private static Response response(
-            HttpServerExchange exchange, byte[] key, @Nullable Entry entry, ReadConditions conditions) {
+            HttpServerExchange exchange, KvGroup group, byte[] key, @Nullable Entry entry, ReadConditions conditions) {
         if (entry == null) {
             return Response.json(404, Replies.errorBody("not_found", "the key does not exist", true));
         }
         exchange.getResponseHeaders().put(Headers.ETAG, Replies.etag(entry.version()));
         if (entry.expiresMillis() != Change.NEVER) {
             exchange.getResponseHeaders()
-                    .put(EXPIRES, Instant.ofEpochMilli(entry.expiresMillis()).toString());
+                    .put(
+                            EXPIRES,
+                            group.clock().onWallClock(entry.expiresMillis()).toString());
         }
         if (entry.lease() != Change.NO_LEASE) {
             exchange.getResponseHeaders().put(LEASE, entry.lease());

@@ -1,6 +1,7 @@
 package dev.minos.kv.raft.internal.group;
 
 import dev.minos.kv.raft.Ending;
+import dev.minos.kv.raft.GroupClosedException;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.raft.internal.read.AppliedIndex;
@@ -14,10 +15,12 @@ import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
 import dev.minos.kv.raft.internal.storage.VoteFile;
 import dev.minos.kv.raft.internal.transport.Committed;
 import dev.minos.kv.raft.internal.transport.Observers;
+import dev.minos.kv.store.Change;
 import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.Store;
+import dev.minos.kv.store.StoreException;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,6 +77,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private final ReadIndex reads;
     private final Backlog backlog;
     private final Consumer<String> fatal;
+    private final LogClock clock;
     private @Nullable Path liveDirectory;
     private @Nullable AppliedMark mark;
     private @Nullable MembersCopy membersCopy;
@@ -95,6 +99,19 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
         this.proposer = transport.proposer();
         this.committed = transport.applied();
         this.fatal = ending::broken;
+        this.clock = new LogClock(settings.clock(), System::nanoTime, this::mayHaveDeadlines);
+    }
+
+    public LogClock clock() {
+        return clock;
+    }
+
+    private boolean mayHaveDeadlines() {
+        try {
+            return !Objects.equals(store.read(Store::nextExpiryMillis), Change.NEVER);
+        } catch (GroupClosedException | StoreException unknown) {
+            return true;
+        }
     }
 
     /** Everything is in the log; Ratis only tells here that it is about to force the log to the disk. */
@@ -171,6 +188,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             setLastAppliedTermIndex(TermIndex.valueOf(position.term(), position.index()));
         }
         checkpoints.startFrom(position.index());
+        clock.follow(store.current().time());
         advance(position);
     }
 
@@ -231,6 +249,9 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
             restUntilNanos = ended + Math.min(2 * (ended - began), LONGEST_REST_NANOS);
         }
         boolean isOurs = entry.getStateMachineLogEntry().getClientId().equals(proposer.toByteString());
+        if (!isOurs) {
+            clock.follow(store.current().time());
+        }
         Message reply = isOurs ? new AppliedMessage(result) : Message.EMPTY;
         updateLastAppliedTermIndex(position.term(), position.index());
         advance(position);
@@ -251,7 +272,7 @@ public final class KvStateMachine extends BaseStateMachine implements HeavyWrite
     private Result apply(Position position, LogEntryProto entry) {
         try {
             byte[] command = entry.getStateMachineLogEntry().getLogData().toByteArray();
-            return store.apply(position, CommandCodec.decode(command));
+            return store.apply(position, CommandCodec.decodeTimed(command));
         } catch (IOException e) {
             fatal.accept("log entry " + position.index() + " cannot be applied: " + e.getMessage());
             throw new UncheckedIOException(e);

@@ -2,6 +2,7 @@ package dev.minos.kv.raft.internal.group;
 
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.CommandCodec;
+import dev.minos.kv.store.internal.LogTime;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
@@ -27,9 +28,9 @@ public final class Proposal implements Message {
     }
 
     /** @param admission asked in log order, while no entry can be appended and the term cannot change */
-    public Proposal(Command command, BooleanSupplier admission) {
+    public Proposal(Command command, LogTime time, BooleanSupplier admission) {
         this.admission = admission;
-        content = UnsafeByteOperations.unsafeWrap(CommandCodec.encode(command));
+        content = UnsafeByteOperations.unsafeWrap(CommandCodec.encode(new CommandCodec.Timed(command, time)));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.minos.kv.raft.internal.storage;
 
 import dev.minos.kv.internal.support.DurableFiles;
 import dev.minos.kv.raft.GroupClosedException;
-import dev.minos.kv.store.Command;
+import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.DamagedStoreException;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Result;
@@ -77,8 +77,8 @@ public final class LiveStore {
     }
 
     /** For the applying thread alone. */
-    public Result apply(Position position, Command command) {
-        return watching(() -> current().apply(position, command));
+    public Result apply(Position position, CommandCodec.Timed entry) {
+        return watching(() -> current().apply(position, entry));
     }
 
     void checkpoint(Position position, Path directory) throws IOException {

@@ -7,8 +7,8 @@ import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Store;
+import dev.minos.kv.store.internal.LogTime;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>A lease that is overdue before its leader has committed promptly for one time to live gets a grace period instead,
  * since its holder may have been unable to renew it. The store records that, and a lease gets no second one until its holder
  * has renewed it, so neither repeated elections nor slow disks can keep it alive.
+ *
+ * <p>A node that restarts continues from the time of its last entry, so an idle leader logs its time while there are deadlines.
  */
 public final class Expirer extends Chore {
     private static final Duration PERIOD = Duration.ofMillis(250);
@@ -35,20 +37,23 @@ public final class Expirer extends Chore {
     /** Each is a log entry that a small write may have to wait for. */
     private static final int GRACES_AT_ONCE = 32;
 
+    /** The time is logged after a tenth of what is left until the next deadline, within these bounds. */
+    private static final long SHORTEST_SILENCE_MILLIS = 1000;
+
+    private static final long LONGEST_SILENCE_MILLIS = 60_000;
+
     private final List<KvGroup> groups;
-    private final InstantSource clock;
     private final Map<KvGroup, CompletableFuture<?>> proposed = new HashMap<>();
     private final Map<KvGroup, Tenure> tenures = new HashMap<>();
     private final Map<KvGroup, Long> lastApplied = new HashMap<>();
     private volatile long lookedNanos = System.nanoTime();
 
-    /** Since when this node has served as the leader without a break, by its own clock. */
+    /** Since when this node has served as the leader without a break, by the clock of the log. */
     private record Tenure(long term, long sinceMillis) {}
 
-    public Expirer(List<KvGroup> groups, InstantSource clock) {
+    public Expirer(List<KvGroup> groups) {
         super("minos-expirer", PERIOD);
         this.groups = groups;
-        this.clock = clock;
     }
 
     @Override
@@ -75,16 +80,27 @@ public final class Expirer extends Chore {
                 return; // A grace period would run out while it waits in the log.
             }
         }
+        LogTime now = group.clock().now();
         Tenure tenure = tenures.merge(
-                group,
-                new Tenure(term, clock.millis()),
-                // A clock that was set back must not lengthen the grace periods.
-                (known, now) -> known.term() == term && known.sinceMillis() <= now.sinceMillis() ? known : now);
+                group, new Tenure(term, now.millis()), (known, next) -> known.term() == term ? known : next);
         CompletableFuture<?> last = proposed.get(group);
         if (last == null || last.isDone()) {
             // Should it fail, the next look proposes it again: applied twice it does nothing more.
-            proposed.put(group, expire(group, tenure, clock.millis()));
+            CompletableFuture<?> expiry = expire(group, tenure, now.millis());
+            boolean logsTime = expiry.isDone() && Objects.requireNonNull(group.read(store -> isTimeDue(store, now)));
+            proposed.put(group, logsTime ? group.write(new Command.Barrier()) : expiry);
         }
+    }
+
+    /** Whether the last entry's time is too old, or tells followers a wrong wall clock. */
+    static boolean isTimeDue(Store store, LogTime now) {
+        LogTime last = store.time();
+        long next = store.nextExpiryMillis();
+        long silence = Math.max(SHORTEST_SILENCE_MILLIS, Math.min((next - now.millis()) / 10, LONGEST_SILENCE_MILLIS));
+        return next != Change.NEVER
+                && (last == null
+                        || last.wallAheadMillis() != now.wallAheadMillis()
+                        || now.millis() - last.millis() >= silence);
     }
 
     /** Done when nothing more is due. An entry removes a bounded number of keys, and more may have come due together. */

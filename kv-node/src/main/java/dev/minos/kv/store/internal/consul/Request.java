@@ -5,7 +5,7 @@ import java.util.UUID;
 
 /** A write of Consul's API, as the log holds it. */
 public sealed interface Request {
-    /** By the proposer's clock. */
+    /** By the clock of the log. */
     long nowMillis();
 
     /** All operations or none. A single put or delete is one too. */

@@ -9,6 +9,7 @@ import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.WriteFailedException;
 import dev.minos.kv.store.Command;
 import dev.minos.kv.store.Result;
+import dev.minos.kv.store.internal.LogTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +33,7 @@ final class CheckedWritesTest {
         if (command.equals(REVOKE)) {
             beforeTheAppend.run();
         }
-        Proposal proposal = new Proposal(command, admission);
+        Proposal proposal = new Proposal(command, new LogTime(0, 0), admission);
         try {
             proposal.beginAppending();
         } catch (Proposal.OutdatedException e) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
+import dev.minos.kv.store.CommandCodec;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Store;
@@ -111,7 +112,9 @@ final class LiveStoreTest {
     }
 
     private void put(byte[] key, byte[] value) {
-        store.apply(new Position(1, ++index), new Command.Write(List.of(Change.put(key, value)), List.of(), null));
+        store.apply(
+                new Position(1, ++index),
+                new CommandCodec.Timed(new Command.Write(List.of(Change.put(key, value)), List.of(), null), null));
     }
 
     private void flush() throws IOException {

@@ -2,8 +2,10 @@ package dev.minos.kv.raft.internal.task;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Command;
@@ -12,6 +14,7 @@ import dev.minos.kv.store.Position;
 import dev.minos.kv.store.Store;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
+import dev.minos.kv.store.internal.LogTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -96,6 +99,28 @@ final class ExpirerTest {
     void aBuildWithoutGracePeriodsReadsOneAsAKeepAlive() {
         byte[] keepAlive = CommandCodec.encode(new Command.KeepAlive(7, 1000));
         assertArrayEquals(keepAlive, Arrays.copyOf(CommandCodec.encode(new Command.Grace(7, 1000)), keepAlive.length));
+    }
+
+    @Test
+    void anIdleLeaderLogsItsTimeOnlyWhileThereAreDeadlines() throws IOException {
+        assertFalse(Expirer.isTimeDue(store, new LogTime(1_000_000, 0)));
+        grant(1_000_000, 0);
+        assertTrue(Expirer.isTimeDue(store, new LogTime(0, 0)));
+        store.apply(new Position(1, ++index), new CommandCodec.Timed(new Command.Barrier(), new LogTime(0, 0)));
+        assertFalse(Expirer.isTimeDue(store, new LogTime(59_999, 0)));
+        assertTrue(Expirer.isTimeDue(store, new LogTime(60_000, 0)));
+        assertTrue(Expirer.isTimeDue(store, new LogTime(1, 5_000)));
+    }
+
+    @Test
+    void theTimeFollowsACommandWithoutChangingIt() throws IOException {
+        for (Command command : List.of(new Command.KeepAlive(7, 9), new Command.Grace(7, 9), new Command.Barrier())) {
+            byte[] plain = CommandCodec.encode(command);
+            CommandCodec.Timed timed = new CommandCodec.Timed(command, new LogTime(1, -1));
+            assertArrayEquals(plain, Arrays.copyOf(CommandCodec.encode(timed), plain.length));
+            assertEquals(timed, CommandCodec.decodeTimed(CommandCodec.encode(timed)));
+            assertNull(CommandCodec.decodeTimed(plain).time());
+        }
     }
 
     private void lead(long since, long now) throws IOException {
