@@ -71,6 +71,7 @@ public final class Store implements AutoCloseable {
     private final Receipts receipts;
     private final Keys keys;
     private final Locks locks;
+    private final Sessions sessions;
     private final Commands commands;
     private final Heads heads;
     private final Costs costs;
@@ -78,7 +79,7 @@ public final class Store implements AutoCloseable {
     /** Held while an entry is applied. */
     private final Lock applying = new ReentrantLock(true);
 
-    private Position applied;
+    private volatile Position applied;
     private volatile @Nullable LogTime time;
     private volatile Usage usage;
 
@@ -103,7 +104,8 @@ public final class Store implements AutoCloseable {
         this.receipts = new Receipts(db);
         this.keys = new Keys(db, this::get, events, leases, quota);
         this.locks = new Locks(db, keys, leases, quota);
-        this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts, locks);
+        this.sessions = new Sessions(db, limits.sessions(), this::time);
+        this.commands = new Commands(db, keys, sessions, leases, quota, receipts, locks);
         this.garbage = new Garbage(db, task -> Daemons.start("minos-compaction", task));
         this.usage = new Usage(stateBytes(), 0);
     }
@@ -136,7 +138,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The last position whose effect the store holds. Only the applying thread sees the newest. */
+    /** The last position whose effect the store holds. */
     public Position applied() {
         return applied;
     }
@@ -211,6 +213,24 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /** The result of a retry that must not enter the log, which might apply it again; null for any other command. */
+    public @Nullable Result recall(Command command) {
+        try {
+            return commands.beforeLog(applied.index(), command);
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a client's writes failed", e);
+        }
+    }
+
+    /** False for a new client while the store remembers as many as it may. */
+    public boolean hasRoomFor(Session session) {
+        try {
+            return sessions.hasRoomFor(session.client());
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a client's writes failed", e);
+        }
+    }
+
     /** The most that keys, values and leases may take together; 0 for no limit. */
     public long quotaBytes() {
         return quota.limit();
@@ -279,10 +299,11 @@ public final class Store implements AutoCloseable {
         return events.forgottenUpTo();
     }
 
-    /** When the next key, lease or lock delay expires, {@link Change#NEVER} when none does. */
+    /** When the next key, lease, lock delay or client id expires, {@link Change#NEVER} when none does. */
     public long nextExpiryMillis() {
         try {
-            return Keys.earlier(keys.nextExpiryMillis(), locks.nextExpiryMillis());
+            return Keys.earlier(
+                    Keys.earlier(keys.nextExpiryMillis(), locks.nextExpiryMillis()), sessions.nextExpiryMillis());
         } catch (RocksDBException e) {
             throw new StoreException("finding the next key to expire failed", e);
         }
@@ -405,6 +426,7 @@ public final class Store implements AutoCloseable {
             applied = position;
             keys.written();
             locks.written();
+            sessions.written();
             return result;
         } finally {
             applying.unlock();

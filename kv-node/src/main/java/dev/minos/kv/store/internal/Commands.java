@@ -80,15 +80,26 @@ public final class Commands {
         Session session = command.session();
         Result known = session == null ? null : sessions.recall(first.index(), session, command);
         if (known != null) {
-            return known instanceof Result.Deleted
-                    ? new Result.Deleted(known.index(), receipts.count(known.index()), true)
-                    : known;
+            return completed(known);
         }
         Result result = execute(first, command, batch);
         if (session != null) {
             sessions.remember(session, command, result, batch);
         }
         return result;
+    }
+
+    /** See {@link Sessions#beforeLog}. Any thread. */
+    public @Nullable Result beforeLog(long index, Command command) throws RocksDBException {
+        Session session = command.session();
+        Result known = session == null ? null : sessions.beforeLog(index, session, command);
+        return known == null ? null : completed(known);
+    }
+
+    private Result completed(Result known) throws RocksDBException {
+        return known instanceof Result.Deleted
+                ? new Result.Deleted(known.index(), receipts.count(known.index()), true)
+                : known;
     }
 
     private Result execute(Event.Cursor first, Command command, WriteBatch batch) throws RocksDBException {
@@ -113,8 +124,11 @@ public final class Commands {
             quota.set(limit.bytes());
         } else if (command instanceof Command.Consul consul) {
             return locks.apply(index, consul.request(), batch);
-        } else if (command instanceof Command.Expire expire && !keys.expire(index, expire.nowMillis(), batch)) {
-            locks.expire(index, expire.nowMillis(), batch);
+        } else if (command instanceof Command.Expire expire) {
+            sessions.expire(expire.nowMillis(), batch);
+            if (!keys.expire(index, expire.nowMillis(), batch)) {
+                locks.expire(index, expire.nowMillis(), batch);
+            }
         }
         return new Result.Done(index, false, false);
     }

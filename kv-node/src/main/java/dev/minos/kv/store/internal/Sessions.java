@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
@@ -25,21 +26,31 @@ import org.rocksdb.WriteBatch;
 
 /**
  * What became of which writes of which clients. Part of the replicated state: a retry is recognised by any later leader,
- * after any restart, and after a snapshot. The clients that were silent for longest are forgotten when there are too
- * many, by log index, so every replica forgets the same. The applying thread alone.
+ * after any restart, and after a snapshot. The clients that were silent for longest leave the table when there are too
+ * many, by log index, so every replica drops the same. The applying thread changes it.
+ *
+ * <p>The table's size is part of the log's meaning, and too small to cover a retry under load. So its records move on to the
+ * {@link FormerClients}. No command's result depends on those, since builds up to 0.7.0 lack them: the leader consults them
+ * {@link #beforeLog before the log}, and responds to such a retry without an entry.
  *
  * <p>A write that was refused is remembered, too. Were it decided anew, a late duplicate of it could happen after its
  * client had been told that it did not.
  */
+@SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes.
 public final class Sessions {
     /** How many of a client's latest sequence numbers are remembered. */
     private static final int WINDOW = 64;
+
+    /** The limit of former clients, as a multiple of the table's size. */
+    private static final int FORMER_TABLES = 25;
 
     private static final byte[] COUNT = {Spaces.META, 's'};
 
     private final RocksDB db;
     private final int max;
-    private long count;
+    private final FormerClients former;
+    private final Supplier<@Nullable LogTime> time;
+    private volatile long count;
     /** No client was last heard at an earlier log index; what was forgotten need not be walked through again. */
     private long oldest;
     /** Clients of the entry that is being applied. */
@@ -56,7 +67,10 @@ public final class Sessions {
         }
     }
 
-    public Sessions(RocksDB db, int max) throws RocksDBException {
+    /** @param time of the entry that is being applied */
+    public Sessions(RocksDB db, int max, Supplier<@Nullable LogTime> time) throws RocksDBException {
+        this.former = new FormerClients(db);
+        this.time = time;
         this.db = db;
         this.max = max;
         byte[] stored = db.get(COUNT);
@@ -66,7 +80,32 @@ public final class Sessions {
     /** What is known of this write already; null when it is to be executed. */
     @Nullable
     Result recall(long index, Session session, Command command) throws RocksDBException {
-        byte[] stored = db.get(key(session.client()));
+        return find(db.get(key(session.client())), index, session, command);
+    }
+
+    /**
+     * What is known of a write that the table may have dropped by the time it is applied; null when it is to be proposed.
+     * Any thread.
+     */
+    @Nullable
+    Result beforeLog(long index, Session session, Command command) throws RocksDBException {
+        // Half of the table is far more than the writes that can be under way.
+        if (count <= max / 2) {
+            return null;
+        }
+        // In the order in which a record moves.
+        Result known = recall(index, session, command);
+        return known != null ? known : find(former.get(session.client().getBytes(UTF_8)), index, session, command);
+    }
+
+    /** Whether this client is known, or another one can be remembered for long enough. Any thread. */
+    public boolean hasRoomFor(String client) throws RocksDBException {
+        return former.count() < (long) FORMER_TABLES * max
+                || db.get(key(client)) != null
+                || former.get(client.getBytes(UTF_8)) != null;
+    }
+
+    private static @Nullable Result find(byte @Nullable [] stored, long index, Session session, Command command) {
         if (stored == null) {
             return null;
         }
@@ -116,6 +155,7 @@ public final class Sessions {
                 oldest = ByteBuffer.wrap(age).getLong(1);
                 byte[] client = Arrays.copyOfRange(age, 1 + Long.BYTES, age.length);
                 if (!present.contains(new String(client, UTF_8))) {
+                    retire(client, batch);
                     batch.delete(age);
                     batch.delete(Spaces.prefixed(Spaces.SESSION, client));
                     count--;
@@ -123,6 +163,31 @@ public final class Sessions {
             }
             silent.status();
         }
+    }
+
+    private void retire(byte[] client, WriteBatch batch) throws RocksDBException {
+        LogTime now = time.get();
+        if (now != null) {
+            byte[] earlier = former.get(client);
+            NavigableMap<Long, Memory> known = earlier == null ? new TreeMap<>() : decode(earlier);
+            known.putAll(decode(db.get(Spaces.prefixed(Spaces.SESSION, client))));
+            known.headMap(known.lastKey() - WINDOW, true).clear();
+            former.put(client, encode(known), now.millis(), batch);
+        }
+    }
+
+    void expire(long nowMillis, WriteBatch batch) throws RocksDBException {
+        former.expire(nowMillis, batch);
+    }
+
+    /** When the next former client is forgotten, {@link Change#NEVER} when there is none. Any thread. */
+    public long nextExpiryMillis() throws RocksDBException {
+        return former.deadlines.next();
+    }
+
+    /** After the entry's batch has been written. */
+    public void written() throws RocksDBException {
+        former.deadlines.written();
     }
 
     private static byte[] key(String client) {

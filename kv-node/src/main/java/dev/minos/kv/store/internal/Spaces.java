@@ -33,6 +33,8 @@ public final class Spaces {
     static final byte LOCK_SESSION = 13;
     static final byte LOCK_DELAY = 14;
     static final byte LOCK_DELAY_EXPIRY = 15;
+    static final byte FORMER_CLIENT = 16;
+    static final byte FORMER_CLIENT_EXPIRY = 17;
 
     /** Where the store has its position in the log. */
     @SuppressWarnings("MutablePublicArray") // RocksDB takes only arrays.

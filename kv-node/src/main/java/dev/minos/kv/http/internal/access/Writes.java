@@ -93,7 +93,8 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
             group.write(new Command.Barrier());
         }
         imposeQuota(group);
-        propose(exchange, group, command)
+        Result known = recall(group, command);
+        (known != null ? CompletableFuture.completedFuture(known) : propose(exchange, group, command))
                 .thenApply(result -> ValueResponses.charged(exchange, result))
                 .thenAcceptAsync(result -> respond(exchange, group, command, result, applied), exchange.getIoThread())
                 .exceptionally(failure -> {
@@ -104,6 +105,21 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
                     }
                     return null;
                 });
+    }
+
+    /** @throws BadRequestException if the write's client is one more than the group can remember */
+    private static @Nullable Result recall(KvGroup group, Command command) {
+        Session session = command.session();
+        if (session == null) {
+            return null;
+        }
+        if (!Objects.requireNonNull(group.read(store -> store.hasRoomFor(session)))) {
+            throw new BadRequestException(
+                    503,
+                    "too many clients have sent an Idempotency-Key in the last ten minutes; try again, and keep one"
+                            + " CLIENT for many writes");
+        }
+        return group.read(store -> store.recall(command));
     }
 
     /**
