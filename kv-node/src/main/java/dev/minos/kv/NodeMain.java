@@ -303,7 +303,7 @@ public final class NodeMain implements Callable<Integer> {
                 throw new IllegalArgumentException((id == null ? "--id" : "--data") + " is missing");
             }
             Peer bound = bound();
-            Security secured = security.security();
+            Security secured = security.security(peers);
             secured.requireSafe(bound);
             Peer parsed = new Peer(
                     id,

@@ -18,6 +18,7 @@ import dev.minos.kv.http.internal.response.ClusterHeader;
 import dev.minos.kv.http.internal.response.Forwarder;
 import dev.minos.kv.http.internal.response.Hold;
 import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.http.internal.ui.Hosts;
 import dev.minos.kv.http.internal.ui.Origins;
 import dev.minos.kv.http.internal.ui.UiHandler;
 import dev.minos.kv.http.internal.watch.WatchHandler;
@@ -57,6 +58,7 @@ public final class HttpServer implements AutoCloseable {
     private final PeerHttp peers;
     private final IdentityHandler identity;
     private final Guard guard;
+    private final Hosts hosts;
     private final Origins origins;
     private final Metrics metrics;
     private final StoppableHandler handler;
@@ -84,6 +86,7 @@ public final class HttpServer implements AutoCloseable {
         this.guard = new Guard(settings.tokens());
         this.handler = new StoppableHandler(this::route);
         Tls tls = settings.tls();
+        this.hosts = new Hosts(settings);
         this.origins = new Origins(tls == null ? "http" : "https");
         this.capacity = Capacity.ofProcess(identity.groups());
         this.admission = new Admission(capacity);
@@ -139,6 +142,7 @@ public final class HttpServer implements AutoCloseable {
             Framing.check(exchange);
             Target target = Target.of(exchange);
             Serving now = serving;
+            hosts.admit(exchange, now == null ? null : now.raft());
             if (origins.admit(exchange, now == null ? null : now.raft())
                     && (now == null || !UiHandler.serve(exchange, target.path(), origins, now.raft()))) {
                 route(exchange, target);

@@ -4,6 +4,7 @@ import dev.minos.kv.security.Tls;
 import dev.minos.kv.security.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain HTTP
  * @param tokens null if requests need no authorization
  * @param writeTimeout after which this node gives up a write of its own
+ * @param hosts the names under which it serves on loopback without tokens, besides those of its cluster's members
  */
 public record HttpSettings(
         InetSocketAddress address,
@@ -19,4 +21,20 @@ public record HttpSettings(
         @Nullable Tls tls,
         @Nullable Tokens tokens,
         OnFollower onFollower,
-        Duration writeTimeout) {}
+        Duration writeTimeout,
+        List<String> hosts) {
+    public HttpSettings {
+        hosts = List.copyOf(hosts);
+    }
+
+    /** Without further names. */
+    public HttpSettings(
+            InetSocketAddress address,
+            Limits limits,
+            @Nullable Tls tls,
+            @Nullable Tokens tokens,
+            OnFollower onFollower,
+            Duration writeTimeout) {
+        this(address, limits, tls, tokens, onFollower, writeTimeout, List.of());
+    }
+}

@@ -63,7 +63,7 @@ final class ApiIT {
         try (Socket socket = new Socket(node.getHost(), node.getPort())) {
             socket.setSoTimeout(10_000);
             socket.getOutputStream()
-                    .write("PUT /key/cut HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nafter"
+                    .write("PUT /key/cut HTTP/1.1\r\nHost: localhost\r\nContent-Length: 10\r\n\r\nafter"
                             .getBytes(StandardCharsets.US_ASCII));
             socket.shutdownOutput();
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
@@ -152,7 +152,7 @@ final class ApiIT {
         try (Socket socket = new Socket(node.getHost(), node.getPort())) {
             socket.setSoTimeout(10_000);
             socket.getOutputStream()
-                    .write(("PUT /key/{t}/ü HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nConnection: close\r\n"
+                    .write(("PUT /key/{t}/ü HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\nConnection: close\r\n"
                                     + "Expect: 100-continue\r\n\r\n")
                             .getBytes(StandardCharsets.UTF_8));
             byte[] wanted = "HTTP/1.1 100 Continue\r\n".getBytes(StandardCharsets.US_ASCII);

@@ -199,7 +199,8 @@ final class HeapIT {
             String chunk = "2710\r\n" + String.valueOf(i % 10).repeat(10_000) + "\r\n";
             URI uri = cluster.uri(leader, "/");
             try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
-                String head = "PUT /key/upload" + i + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
+                String head =
+                        "PUT /key/upload" + i + " HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
                 socket.getOutputStream()
                         .write((head + chunk.repeat(3) + (i % 2 == 0 ? "0\r\n\r\n" : "")).getBytes(UTF_8));
                 if (i % 2 == 1) {
@@ -287,7 +288,7 @@ final class HeapIT {
         socket.setReceiveBufferSize(128 << 10);
         socket.setSoTimeout(120_000);
         socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()));
-        String head = request + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length + "\r\n"
+        String head = request + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length + "\r\n"
                 + Arrays.stream(headers).map(header -> header + "\r\n").collect(Collectors.joining()) + "\r\n";
         socket.getOutputStream().write(head.getBytes(US_ASCII));
         socket.getOutputStream().write(body);

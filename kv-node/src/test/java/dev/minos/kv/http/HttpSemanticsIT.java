@@ -114,7 +114,8 @@ final class HttpSemanticsIT {
     private static Raw sendOnce(String node, String request, String body, String... headers) throws IOException {
         return Raw.of(exchange(
                 node,
-                request + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n"
+                request + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: " + body.length()
+                        + "\r\n"
                         + Arrays.stream(headers).map(line -> line + "\r\n").collect(Collectors.joining()) + "\r\n"
                         + body));
     }
@@ -181,17 +182,17 @@ final class HttpSemanticsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "GET /key/%zz HTTP/1.1\r\nHost: x\r\nConnection: close",
-                "GET /key/a% HTTP/1.1\r\nHost: x\r\nConnection: close",
-                "GET /key?prefix=%f HTTP/1.1\r\nHost: x\r\nConnection: close",
-                "GET /key/a b HTTP/1.1\r\nHost: x",
+                "GET /key/%zz HTTP/1.1\r\nHost: localhost\r\nConnection: close",
+                "GET /key/a% HTTP/1.1\r\nHost: localhost\r\nConnection: close",
+                "GET /key?prefix=%f HTTP/1.1\r\nHost: localhost\r\nConnection: close",
+                "GET /key/a b HTTP/1.1\r\nHost: localhost",
                 "GET /key/a HTTP/1.1",
-                "GET /key/a HTTP/1.1\r\nHost: x\r\nno colon",
-                "GET /key/a FOO/1.1\r\nHost: x"
+                "GET /key/a HTTP/1.1\r\nHost: localhost\r\nno colon",
+                "GET /key/a FOO/1.1\r\nHost: localhost"
             })
     void aMalformedRequestGetsAJsonError(String head) throws IOException {
         Raw.of(exchange("n1", head + "\r\n\r\n")).assertBadRequest("");
-        String both = exchange("n1", "GET /health HTTP/1.1\r\nHost: x\r\n\r\n" + head + "\r\n\r\n");
+        String both = exchange("n1", "GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n" + head + "\r\n\r\n");
         Raw.of(both.substring(both.indexOf("HTTP/1.1 400"))).assertBadRequest("");
     }
 

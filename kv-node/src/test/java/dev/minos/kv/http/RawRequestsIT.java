@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Requests that no client library sends, over bare sockets. */
 final class RawRequestsIT {
     /** Were it read as a request of its own, it would leave a trace. */
-    private static final String SMUGGLED = "PUT /key/smuggled HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\nx";
+    private static final String SMUGGLED =
+            "PUT /key/smuggled HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\nx";
 
     @TempDir
     static Path directory;
@@ -98,7 +99,7 @@ final class RawRequestsIT {
                 "Host: y\r\nContent-Length: 1\r\n\r\nx"
             })
     void whereARequestEndsIsBeyondDoubtOrItIsRefused(String rest) throws Exception {
-        String said = answers("PUT /key/raw HTTP/1.1\r\nHost: x\r\n" + rest + SMUGGLED);
+        String said = answers("PUT /key/raw HTTP/1.1\r\nHost: localhost\r\n" + rest + SMUGGLED);
         // One refusal, or a closed connection, and never a second answer.
         assertTrue(said.isEmpty() || said.startsWith("HTTP/1.1 400 "), said);
         assertEquals(said.isEmpty() ? 0 : 1, said.split("HTTP/1\\.1 ", -1).length - 1, said);
@@ -108,8 +109,9 @@ final class RawRequestsIT {
 
     @Test
     void goodRequestsOnOneConnectionAreAnsweredOneByOne() throws Exception {
-        String put = "PUT /key/good HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n";
-        String get = "GET /key/good HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+        String put =
+                "PUT /key/good HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n";
+        String get = "GET /key/good HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
         String said = answers(put + get);
         assertEquals(2, said.split("HTTP/1\\.1 200 ", -1).length - 1, said);
         assertTrue(said.endsWith("{\"good\":\"ab\"}"), said);
@@ -121,8 +123,8 @@ final class RawRequestsIT {
         String text = "\u5b66".repeat(1300);
         String json = "{\"a\":\"" + text + "\",\"b\":\"" + text + "\",\"c\":\"" + text + "\"}";
         String body = new String(json.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
-        String said = answers("POST /key HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length()
-                + "\r\n\r\n" + body);
+        String said = answers("POST /key HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: "
+                + body.length() + "\r\n\r\n" + body);
         assertTrue(said.startsWith("HTTP/1.1 413 "), said);
     }
 
@@ -132,9 +134,9 @@ final class RawRequestsIT {
         String large = "X-A: " + "b".repeat(1 << 20) + "\r\n";
         String longLine = "/key/" + "k".repeat(1 << 20);
         for (String request : new String[] {
-            "PUT /key/bomb HTTP/1.1\r\nHost: x\r\n" + many + "Content-Length: 1\r\n\r\nx",
-            "PUT /key/bomb HTTP/1.1\r\nHost: x\r\n" + large + "Content-Length: 1\r\n\r\nx",
-            "PUT " + longLine + " HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\nx"
+            "PUT /key/bomb HTTP/1.1\r\nHost: localhost\r\n" + many + "Content-Length: 1\r\n\r\nx",
+            "PUT /key/bomb HTTP/1.1\r\nHost: localhost\r\n" + large + "Content-Length: 1\r\n\r\nx",
+            "PUT " + longLine + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\nx"
         }) {
             String said = answers(request);
             assertTrue(said.isEmpty() || said.startsWith("HTTP/1.1 4"), said);
@@ -145,17 +147,17 @@ final class RawRequestsIT {
     @Test
     void bodiesThatAreTooLargeAreRefusedHoweverTheyAreSent() throws Exception {
         String chunk = "100000\r\n" + "x".repeat(1 << 20) + "\r\n";
-        String chunked = answers("PUT /key/large HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
+        String chunked = answers("PUT /key/large HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
                 + chunk.repeat(4) + "0\r\n\r\n");
         assertTrue(chunked.isEmpty() || chunked.startsWith("HTTP/1.1 413 "), chunked);
         // Whoever sends all of it before he listens hears the answer, and is heard again.
-        String announced = answers("PUT /key/large HTTP/1.1\r\nHost: x\r\nContent-Length: 4194304\r\n\r\n"
-                + "x".repeat(4 << 20) + "GET /health HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+        String announced = answers("PUT /key/large HTTP/1.1\r\nHost: localhost\r\nContent-Length: 4194304\r\n\r\n"
+                + "x".repeat(4 << 20) + "GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
         assertTrue(announced.startsWith("HTTP/1.1 413 "), announced);
         assertTrue(announced.contains("\"error\":\"too_large\""), announced);
         assertTrue(announced.endsWith("{\"healthy\":true}"), announced);
-        String impatient =
-                answers("PUT /key/large HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 4194304\r\n\r\nx");
+        String impatient = answers(
+                "PUT /key/large HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 4194304\r\n\r\nx");
         assertTrue(impatient.startsWith("HTTP/1.1 413 "), impatient);
         assertEquals(404, cluster.get("n1", "/key/large?level=consistent").statusCode());
     }

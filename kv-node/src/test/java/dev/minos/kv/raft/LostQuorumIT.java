@@ -62,7 +62,7 @@ final class LostQuorumIT {
             cluster.node(deposed).process().pause();
             cluster.put("k", "new");
             socket.getOutputStream()
-                    .write("GET /key/k?level=consistent HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"
+                    .write("GET /key/k?level=consistent HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
                             .getBytes(UTF_8));
             cluster.node(deposed).process().resume();
 

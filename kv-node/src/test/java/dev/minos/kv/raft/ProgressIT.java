@@ -328,7 +328,8 @@ final class ProgressIT {
         URI address = cluster.uri(id, "/");
         Socket socket = new Socket(address.getHost(), address.getPort());
         socket.setSoTimeout((int) PATIENCE.toMillis());
-        socket.getOutputStream().write((request + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
+        socket.getOutputStream()
+                .write((request + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
         return socket;
     }
 

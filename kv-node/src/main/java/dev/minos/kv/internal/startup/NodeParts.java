@@ -25,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -276,13 +277,16 @@ public final class NodeParts implements AutoCloseable {
     }
 
     private static HttpSettings httpSettings(NodeConfig config, Peer bound, @Nullable Tokens tokens) {
+        List<String> hosts = new ArrayList<>(config.security().hosts());
+        hosts.add(Peer.hostAndPort(Objects.requireNonNull(config.self().http())));
         return new HttpSettings(
                 Objects.requireNonNull(bound.http()),
                 config.limits(),
                 config.security().tls(),
                 tokens,
                 config.onFollower(),
-                config.writeTimeout());
+                config.writeTimeout(),
+                hosts);
     }
 
     private static RaftSettings settings(NodeConfig config, DataDirectory data, @Nullable Interference interference) {

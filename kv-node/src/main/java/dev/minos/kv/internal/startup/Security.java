@@ -28,10 +28,11 @@ import org.slf4j.LoggerFactory;
  * @param tokens the file of tokens; null where everybody may ask everything
  * @param nodeToken a file with what the nodes show one another; needed with tokens as soon as there are two nodes
  * @param insecure the user knows that anybody in the network can read and write everything
+ * @param hosts further names of this node, with or without a port
  */
 public record Security(
-        @Nullable Tls tls, @Nullable Path tokens, @Nullable Path nodeToken, boolean insecure) {
-    static final Security NONE = new Security(null, null, null, false);
+        @Nullable Tls tls, @Nullable Path tokens, @Nullable Path nodeToken, boolean insecure, List<String> hosts) {
+    static final Security NONE = new Security(null, null, null, false, List.of());
     private static final Logger log = LoggerFactory.getLogger(Security.class);
     private static final int LEAST_SECRET = 20;
 

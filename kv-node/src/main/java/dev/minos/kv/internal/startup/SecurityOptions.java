@@ -2,6 +2,8 @@ package dev.minos.kv.internal.startup;
 
 import dev.minos.kv.security.Tls;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,8 +44,26 @@ public final class SecurityOptions {
                     + " and write every key.")
     private boolean insecure;
 
-    public Security security() {
-        return new Security(tls(), tokens, nodeToken, insecure);
+    @Option(
+            names = "--allowed-hosts",
+            paramLabel = "NAME,...",
+            split = ",",
+            hideParamSyntax = true,
+            description = "Further names in the Host header, such as a proxy's. A node on loopback without --tokens"
+                    + " otherwise serves only IP addresses, localhost and the members' names.")
+    private List<String> allowedHosts = List.of();
+
+    /** @param peers the text of {@code --peers}, under whose names other nodes call this one */
+    public Security security(String peers) {
+        List<String> hosts = new ArrayList<>(allowedHosts);
+        for (String host : hosts) {
+            if (!host.matches("[\\w.-]+")) {
+                throw new IllegalArgumentException(
+                        "--allowed-hosts: '" + host + "' is not a host name; omit the scheme and the port");
+            }
+        }
+        hosts.addAll(List.of(peers.replaceAll("[^,]*=", "").split("[/,]", -1)));
+        return new Security(tls(), tokens, nodeToken, insecure, hosts);
     }
 
     private @Nullable Tls tls() {

@@ -12,7 +12,6 @@ import io.undertow.util.Methods;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * Standard, "Origin header"). Other clients send no such header and are not affected. Any thread; never waits.
  */
 public final class Origins {
-    /** Hosts that no DNS server of another site can point at this node. */
-    private static final Pattern LITERAL = Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?");
-
     private final String scheme;
 
     /** @param scheme http or https */
@@ -74,7 +70,7 @@ public final class Origins {
     private boolean isOwn(HeaderMap request, String origin) {
         String host = Objects.requireNonNullElse(request.getFirst(Headers.HOST), "");
         return "same-origin".equals(request.getFirst("Sec-Fetch-Site"))
-                || (origin.equals(scheme + host) && LITERAL.matcher(host).matches());
+                || (origin.equals(scheme + host) && Hosts.LITERAL.matcher(host).matches());
     }
 
     private static boolean share(HttpServerExchange exchange, String origin) {
