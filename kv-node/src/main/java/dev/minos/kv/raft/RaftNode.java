@@ -21,6 +21,7 @@ import dev.minos.kv.raft.internal.task.Expirer;
 import dev.minos.kv.raft.internal.task.FastFailover;
 import dev.minos.kv.raft.internal.task.FirstElectionBackoff;
 import dev.minos.kv.raft.internal.task.IdentityAgreement;
+import dev.minos.kv.raft.internal.task.NodeChecks;
 import dev.minos.kv.raft.internal.task.Reclaimer;
 import dev.minos.kv.raft.internal.task.Scrubber;
 import dev.minos.kv.raft.internal.task.Watchdog;
@@ -299,6 +300,7 @@ public final class RaftNode implements AutoCloseable {
                 new Watchdog(observers.connections(), this.groups, ending),
                 new FastFailover(server, this.groups, observers, settings.electionMin()),
                 new Expirer(this.groups),
+                new NodeChecks(this.groups.get(0)),
                 new Scrubber(this.groups),
                 new Reclaimer(this.groups),
                 new Balancer(this.groups));

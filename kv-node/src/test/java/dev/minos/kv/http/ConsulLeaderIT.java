@@ -51,6 +51,38 @@ final class ConsulLeaderIT {
     }
 
     @Test
+    void aSessionWithTheNodeCheckEndsWhenItsNodeIsRemoved(@TempDir Path directory) throws Exception {
+        try (TestCluster two = TestCluster.embedded(directory, 2)) {
+            String removed = two.follower();
+            String staying = two.allBut(removed).get(0);
+            String checked = lock(two, "checked", "{\"Node\":\"" + removed + "\",\"LockDelay\":\"0s\"}");
+            String unchecked = lock(two, "unchecked", "{\"Node\":\"" + removed + "\",\"Checks\":[]}");
+            String other = lock(two, "other", "{\"Node\":\"" + staying + "\"}");
+
+            two.change("/remove", "{\"id\":\"" + removed + "\"}");
+
+            two.await("the end of the session", () -> {
+                HttpResponse<String> key = two.get(staying, "/v1/kv/checked");
+                return key.statusCode() == 200 && !key.body().contains(checked);
+            });
+            assertEquals("[]", two.get(staying, "/v1/session/info/" + checked).body());
+            assertTrue(two.get(staying, "/v1/kv/unchecked").body().contains(unchecked));
+            assertTrue(two.get(staying, "/v1/kv/other").body().contains(other));
+        }
+    }
+
+    /** Returns the id of the new session that holds the key. */
+    private static String lock(TestCluster cluster, String key, String terms) {
+        String session =
+                cluster.acknowledged("PUT", "/v1/session/create", terms).body().replaceAll(".*:\"(.*)\".*", "$1");
+        assertEquals(
+                "true",
+                cluster.acknowledged("PUT", "/v1/kv/" + key + "?acquire=" + session, "v")
+                        .body());
+        return session;
+    }
+
+    @Test
     @TakesLong
     void withoutALeaderRequestsAreHeldAndAppliedOnce(@TempDir Path directory) throws Exception {
         try (TestCluster two = TestCluster.embedded(directory, 2)) {

@@ -22,7 +22,7 @@ public record LockSession(UUID id, Terms terms) {
      *
      * @param deletes whether the session's end deletes its keys, instead of releasing them
      * @param ttl as the client wrote it; empty for none
-     * @param hasNodeCheck whether it names the check serfHealth, which has no effect
+     * @param hasNodeCheck whether it names the check serfHealth, and so ends when its node is removed
      * @param owner the name of the token that created it; empty where there are no tokens
      */
     public record Terms(
