@@ -49,7 +49,7 @@ suites:
       - watch
   - name: workloads
     description: Counters, sets, locks, watches and range scans under faults.
-    scenarios: [counter, set, lock, watch, pages]
+    scenarios: [counter, set, lock, watch, pages, lock-clocks]
   - name: transactions
     description: Transactions under partitions and kills, checked against isolation levels.
     scenarios: [list-append, rw-register, bank, stale-transactions]

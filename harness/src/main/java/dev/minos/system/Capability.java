@@ -62,6 +62,9 @@ public record Capability(String name) {
     /** A restriction: by design, no other node takes over from a lost leader. Scenarios then wait for no failover. */
     public static final Capability NO_FAILOVER = new Capability("no-failover");
 
+    /** A restriction: by design, keys expire by a wall clock. Under clock faults, a lock may then end at any time. */
+    public static final Capability EXPIRES_BY_WALL_CLOCK = new Capability("expires-by-wall-clock");
+
     /** The keys are divided among the nodes. Several nodes may lead, and a node may refuse the keys that it does not hold. */
     public static final Capability SHARDED = new Capability("sharded");
 

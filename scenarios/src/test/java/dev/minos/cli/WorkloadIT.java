@@ -1,10 +1,14 @@
 package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.fault.Need;
+import dev.minos.system.Means;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +85,18 @@ final class WorkloadIT {
         assertTrue(junit.contains("name=\"fencing\""), junit);
         String page = Files.readString(latest.resolve("report.html"));
         assertTrue(page.contains("the guarantee holds for all"), "the page reports guarantees");
+    }
+
+    @Test
+    @TakesLong
+    void locksAreTimedUnderClockFaults() throws IOException, InterruptedException {
+        assumeTrue(Means.obstacle(Set.of(Need.CLOCK)) == null, "libfaketime is missing");
+        String runs = directory.resolve("runs").toString();
+        try (CommandProcess run = CommandProcess.start(directory, "run", "lock-clocks", "--out", runs)) {
+            assertEquals(ExitCode.AS_EXPECTED, run.exitCode(), run::output);
+            assertTrue(run.output().contains("fencing: holds"), run::output);
+            assertFalse(run.output().contains("durations were not checked"), run::output);
+        }
     }
 
     private static void judgedAgain(Path run) throws IOException {

@@ -1,6 +1,7 @@
 package dev.minos.testbed.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.system.Capability;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +51,22 @@ final class PromisedTest {
     private Suite fitted(String text, String name) throws IOException {
         Place place = place(text);
         return Testbed.fitted(Testbed.suite(List.of(name), place), List.of(name), place, line -> {});
+    }
+
+    @Test
+    void onlyAStoreThatSaysSoExpiresByTheWallClock() throws IOException {
+        Capability disclaimer = Capability.EXPIRES_BY_WALL_CLOCK;
+        assertFalse(place(LED).fitting().capabilities().contains(disclaimer));
+        assertFalse(place(LED + "promises: {expires: monotonic}")
+                .fitting()
+                .capabilities()
+                .contains(disclaimer));
+        assertTrue(place(LED + "promises: {expires: wall-clock}")
+                .fitting()
+                .capabilities()
+                .contains(disclaimer));
+        Exception wrong = assertThrows(Exception.class, () -> place(LED + "promises: {expires: wallclock}"));
+        assertTrue(String.valueOf(wrong.getMessage()).contains("wall-clock"), wrong.getMessage());
     }
 
     @ParameterizedTest

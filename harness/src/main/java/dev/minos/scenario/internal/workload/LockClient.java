@@ -75,9 +75,10 @@ final class LockClient implements WorkloadClients.Client {
     }
 
     private Reply acquire(String lock, String owner) {
-        // Where clocks are set wrong on purpose, or are those of other machines, nobody here can say how long a lock
-        // lasts.
-        boolean timed = !run.needs().contains(Need.CLOCK)
+        // Clock faults leave Minos' own clock alone. The clocks of other machines may run at another rate.
+        boolean isDisclaimed = run.needs().contains(Need.CLOCK)
+                && run.system().capabilities().contains(Capability.EXPIRES_BY_WALL_CLOCK);
+        boolean timed = !isDisclaimed
                 && !run.system().networkKind().equals("hosts")
                 && !run.system().isExternal();
         List<Object> argument = timed ? List.of(owner, ttl.toMillis()) : List.of(owner);

@@ -55,6 +55,9 @@ public final class CapabilityReader {
             capabilities.add(Capability.SNAPSHOT_LOG);
         }
         capabilities.addAll(PromiseReader.read(file).restrictions());
+        if (PromiseReader.expiresByWallClock(file)) {
+            capabilities.add(Capability.EXPIRES_BY_WALL_CLOCK);
+        }
         if (file.has(MAX_VALUE)) {
             int bytes = ValueSize.bytes(file.text(MAX_VALUE));
             if (bytes == 0) {

@@ -16,6 +16,9 @@ public final class PromiseReader {
     private static final String SERVES = "serves";
     private static final String TOLERATES = "tolerates";
     private static final String SURVIVES = "survives";
+    private static final String EXPIRES = "expires";
+    private static final String WALL_CLOCK = "wall-clock";
+    private static final List<String> CLOCKS = List.of("monotonic", WALL_CLOCK);
     private static final String LEADER = "leader";
     private static final String ALL = "all";
     private static final List<String> WITH = List.of(Promises.MAJORITY, LEADER, ALL);
@@ -27,7 +30,7 @@ public final class PromiseReader {
         if (!file.has(KEY)) {
             return new Promises(failsOver, Promises.A_MINORITY, Promises.DEFAULT.survives());
         }
-        YamlMap yaml = file.map(KEY).allowing(List.of(SERVES, TOLERATES, SURVIVES));
+        YamlMap yaml = file.map(KEY).allowing(List.of(SERVES, TOLERATES, SURVIVES, EXPIRES));
         String serves = yaml.has(SERVES) ? yaml.text(SERVES) : failsOver ? Promises.MAJORITY : LEADER;
         if (!WITH.contains(serves)) {
             throw yaml.mistake(SERVES, "There is no promise 'serves: " + serves + "'." + Suggestion.of(serves, WITH));
@@ -54,6 +57,18 @@ public final class PromiseReader {
                     "A store that serves only with its leader has no failover to survive. Omit 'failover' here.");
         }
         return new Promises(failsOver, tolerates, survives);
+    }
+
+    static boolean expiresByWallClock(YamlMap file) {
+        if (!file.has(KEY) || !file.map(KEY).has(EXPIRES)) {
+            return false;
+        }
+        String clock = file.map(KEY).text(EXPIRES);
+        if (!CLOCKS.contains(clock)) {
+            throw file.map(KEY)
+                    .mistake(EXPIRES, "There is no promise 'expires: " + clock + "'." + Suggestion.of(clock, CLOCKS));
+        }
+        return clock.equals(WALL_CLOCK);
     }
 
     private static Set<Hazard> survives(YamlMap yaml) {
