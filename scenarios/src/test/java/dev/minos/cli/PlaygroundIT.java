@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,7 @@ final class PlaygroundIT {
         Shell.Said up = shell.run("./minos cluster up --background --nodes 1");
         assertEquals("", failure(up));
         assertTrue(up.text().matches("(?s)n1  (http://\\S+)\nweb page: \\1/ui\n.*"), up.text());
-        assertTrue(up.text().contains("deleted when the cluster stops; --data DIR keeps them"), up.text());
+        assertTrue(up.text().contains("deleted when the cluster stops, unless it has keys"), up.text());
         assertEquals(
                 PosixFilePermissions.fromString("rw-------"),
                 Files.getPosixFilePermissions(shell.home().resolve("cluster.json")));
@@ -146,9 +147,44 @@ final class PlaygroundIT {
                 "minos: There is no node n9 in the cluster that 'minos cluster up' started.",
                 "code 64",
                 "The cluster is down.",
-                "Its temporary data was deleted. … --data DIR'.",
+                "Its data is kept in …",
+                "To start it again: minos cluster up --background --nodes 1 --data …",
+                "To delete it: rm -r …",
                 "");
         assertTrue(pattern(expected).matcher(said.text()).matches(), said.text());
+
+        assertEquals("", failure(shell.run("./" + advice(said, "To start it again: "))));
+        assertEquals(
+                " ff 00\n",
+                shell.run("./minos kv get bytes --raw | od -An -tx1").text());
+        assertEquals("", failure(shell.run(advice(shell.run("./minos cluster down"), "To delete it: "))));
+        assertEquals(List.of(), keptClusters());
+    }
+
+    @Test
+    @TakesLong
+    void aClusterWithoutKeysLeavesNoData() throws Exception {
+        assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));
+        assertEquals(1, keptClusters().size());
+        assertEquals(
+                "The cluster is down.\nIts temporary data was deleted.\n",
+                shell.run("./minos cluster down").text());
+        assertEquals(List.of(), keptClusters());
+    }
+
+    private static String advice(Shell.Said said, String purpose) {
+        return said.text()
+                .lines()
+                .filter(line -> line.startsWith(purpose))
+                .findFirst()
+                .orElseThrow()
+                .substring(purpose.length());
+    }
+
+    private List<Path> keptClusters() throws IOException {
+        try (Stream<Path> clusters = Files.list(shell.home().resolve("clusters"))) {
+            return clusters.toList();
+        }
     }
 
     @Test
@@ -223,8 +259,11 @@ final class PlaygroundIT {
         Shell.Said said = shell.run("./minos kv get a --endpoint n1; ./minos fault heal");
         assertTrue(said.text().contains("There is no node n1: no cluster is running."), said.text());
         assertEquals(3, said.code(), said.text());
-        // The next one clears away what the killed one could not.
-        assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));
+        // The killed one may have had keys.
+        Shell.Said next = shell.run("./minos cluster up --background --nodes 1");
+        assertEquals("", failure(next));
+        assertTrue(advice(next, "To start it again: ").contains("--nodes 2"), next.text());
+        assertEquals(2, keptClusters().size());
     }
 
     /** What a script said that failed; nothing if it did not. */

@@ -8,7 +8,10 @@ import dev.minos.fault.Need;
 import dev.minos.fault.Trees;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.NodeStatus;
+import dev.minos.system.Reply;
+import dev.minos.system.Request;
 import dev.minos.system.Rig;
+import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.minos.ComposedMinos;
@@ -44,24 +47,34 @@ import org.jspecify.annotations.Nullable;
 public final class LocalCluster implements AutoCloseable {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
     private static final Duration TRANSFER_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration KEYS_PATIENCE = Duration.ofSeconds(2);
     private static final String TEMPORARY = "minos-cluster-";
 
     private final StateFile file;
     private final FileChannel claim;
     private final Path directory;
-    private final StateFile.Lifetime lifetime;
+    private final Retention retention;
     private final Consumer<String> tell;
     private final List<AutoCloseable> parts = new ArrayList<>();
     private final Map<Integer, Injection> inForce = Collections.synchronizedMap(new LinkedHashMap<>());
     private final CountDownLatch down = new CountDownLatch(1);
     private final SystemUnderTest system;
     private final Injector injector;
+    private boolean hasServed;
     private boolean closed;
+
+    /** When the directory outlives the cluster. */
+    private enum Retention {
+        ALWAYS,
+        UNLESS_EMPTY,
+        NEVER
+    }
 
     /**
      * What is to run.
      *
-     * @param data where data and logs are kept; null for a directory that is deleted with the cluster
+     * @param data where data and logs are kept; null for a directory that is deleted with the cluster, unless that
+     *     may have keys
      * @param nodeOptions for every node, without the dashes
      * @param needs what faults must be able to affect besides processes and links
      */
@@ -72,21 +85,20 @@ public final class LocalCluster implements AutoCloseable {
         SystemUnderTest make(Path directory) throws IOException;
     }
 
-    private LocalCluster(Maker maker, @Nullable Path data, StateFile file, FileChannel claim, Consumer<String> tell)
+    private LocalCluster(
+            Maker maker, Path directory, Retention retention, StateFile file, FileChannel claim, Consumer<String> tell)
             throws IOException {
         this.file = file;
         this.claim = claim;
         this.tell = tell;
-        this.lifetime = data == null ? StateFile.Lifetime.TEMPORARY : StateFile.Lifetime.KEPT;
-        this.directory = data == null
-                ? Files.createTempDirectory(TEMPORARY)
-                : Files.createDirectories(data).toRealPath();
+        this.retention = retention;
+        this.directory = directory;
         long seed = new SecureRandom().nextLong();
         long origin = System.nanoTime();
         try {
             this.system = maker.make(directory);
         } catch (IOException | RuntimeException e) {
-            if (lifetime == StateFile.Lifetime.TEMPORARY) {
+            if (retention != Retention.ALWAYS) {
                 remove(directory);
             }
             throw e;
@@ -107,7 +119,7 @@ public final class LocalCluster implements AutoCloseable {
             throws IOException, InterruptedException {
         Maker maker = directory -> new MinosSystem(
                 plan.nodes(), directory, plan.nodeOptions(), new SecureRandom().nextLong(), Rig.of(plan.needs()));
-        return start(maker, plan.data(), file, tell);
+        return start(maker, plan.data(), Retention.UNLESS_EMPTY, file, tell);
     }
 
     /**
@@ -117,11 +129,21 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster start(Maker maker, @Nullable Path data, StateFile file, Consumer<String> tell)
             throws IOException, InterruptedException {
+        return start(maker, data, Retention.NEVER, file, tell);
+    }
+
+    private static LocalCluster start(
+            Maker maker, @Nullable Path data, Retention withoutData, StateFile file, Consumer<String> tell)
+            throws IOException, InterruptedException {
         FileChannel claim = file.claim();
         LocalCluster cluster;
         try {
             file.left().ifPresent(LocalCluster::tidy);
-            cluster = new LocalCluster(maker, data, file, claim, tell);
+            Path directory = data != null
+                    ? Files.createDirectories(data).toRealPath()
+                    : withoutData == Retention.NEVER ? Files.createTempDirectory(TEMPORARY) : file.newData();
+            cluster = new LocalCluster(
+                    maker, directory, data != null ? Retention.ALWAYS : withoutData, file, claim, tell);
         } catch (IOException | RuntimeException e) {
             claim.close();
             throw e;
@@ -157,6 +179,7 @@ public final class LocalCluster implements AutoCloseable {
         parts.add(control);
         Map<String, String> http = new LinkedHashMap<>();
         system.nodes().forEach(node -> http.put(node, address(node)));
+        hasServed = true;
         file.write(new StateFile.State(
                 ProcessHandle.current().pid(),
                 StateFile.State.startOf(ProcessHandle.current().pid()),
@@ -164,7 +187,7 @@ public final class LocalCluster implements AutoCloseable {
                 secret,
                 http,
                 directory,
-                lifetime));
+                retention == Retention.NEVER ? StateFile.Lifetime.TEMPORARY : StateFile.Lifetime.KEPT));
         LeaderWatch watch = new LeaderWatch(system, tell);
         parts.add(watch);
         watch.start();
@@ -268,6 +291,7 @@ public final class LocalCluster implements AutoCloseable {
         }
         closed = true;
         down.countDown();
+        boolean isKept = retention == Retention.ALWAYS || (retention == Retention.UNLESS_EMPTY && mayHaveKeys());
         IOException failed = new IOException("the cluster did not stop cleanly");
         // The nodes first: what is broken need not be healed for them.
         parts.removeIf(part -> part == injector);
@@ -280,14 +304,31 @@ public final class LocalCluster implements AutoCloseable {
                 failed.addSuppressed(e);
             }
         }
-        if (lifetime == StateFile.Lifetime.TEMPORARY) {
+        if (!isKept) {
             remove(directory);
         }
         file.delete();
         claim.close();
+        if (hasServed) {
+            file.describeData(directory, system.nodes().size()).forEach(tell);
+        }
         if (failed.getSuppressed().length > 0) {
             throw failed;
         }
+    }
+
+    /** Only a consistent read proves that there are none, so a cluster without a quorum may have some. */
+    private boolean mayHaveKeys() {
+        for (String node : hasServed ? system.nodes() : List.<String>of()) {
+            try (SystemClient client = system.client(node, KEYS_PATIENCE)) {
+                Reply.Page page = client.execute(new Request.Page("", null, 1, "consistent"))
+                        .page();
+                if (page != null) {
+                    return !page.items().isEmpty();
+                }
+            }
+        }
+        return hasServed;
     }
 
     private static void remove(Path directory) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.Proc;
+import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -18,8 +19,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -115,6 +118,47 @@ public final class StateFile {
     /** Where a cluster in the background writes its terminal output. */
     public Path log() {
         return directory.resolve("cluster.log");
+    }
+
+    /** Makes a directory for nodes that were given none. It is not among the temporary files, since it may be kept. */
+    Path newData() throws IOException {
+        return Files.createTempDirectory(Files.createDirectories(clusters()).toRealPath(), "");
+    }
+
+    private Path clusters() {
+        return directory.resolve("clusters");
+    }
+
+    /** What has become of the data of a cluster that has stopped. The user's own directory gets no commands. */
+    public List<String> describeData(Path data, int nodes) throws IOException {
+        if (!Files.exists(data)) {
+            return List.of("Its temporary data was deleted.");
+        }
+        String kept = "Its data is kept in " + data + ".";
+        String word = data.toString().matches("[\\w./-]+") ? data.toString() : SshConnection.quote(data.toString());
+        return isNewData(data)
+                ? List.of(
+                        kept,
+                        "To start it again: minos cluster up --background --nodes " + nodes + " --data " + word,
+                        "To delete it: rm -r " + word)
+                : List.of(kept);
+    }
+
+    private boolean isNewData(Path data) throws IOException {
+        return Files.exists(data)
+                && Files.exists(clusters())
+                && clusters().toRealPath().equals(data.getParent());
+    }
+
+    /** The same for a cluster that was killed, if the user may not know where its data is; otherwise nothing. */
+    public List<String> describeAbandoned() throws IOException {
+        State left = parsed();
+        if (left == null || left.isAlive() || !isNewData(left.directory())) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(List.of("The last cluster was killed."));
+        lines.addAll(describeData(left.directory(), left.http().size()));
+        return lines;
     }
 
     /** The cluster that runs, if one does. */

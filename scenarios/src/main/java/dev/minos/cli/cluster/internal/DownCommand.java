@@ -9,7 +9,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 
 /** {@code minos cluster down}. */
-@Command(name = "down", description = "Stop the cluster, and delete its data unless it was started with --data.")
+@Command(name = "down", description = "Stop the cluster. Its data is kept if it has keys or was started with --data.")
 public final class DownCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -28,10 +28,8 @@ public final class DownCommand extends Subcommand {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
         spec.commandLine().getOut().println("The cluster is down.");
-        String data = state.lifetime() == StateFile.Lifetime.KEPT
-                ? "Its data is kept in " + state.directory() + "."
-                : "Its temporary data was deleted. To keep the data of Minos' nodes, use 'minos cluster up --data DIR'.";
-        spec.commandLine().getOut().println(data);
+        file.describeData(state.directory(), state.http().size())
+                .forEach(spec.commandLine().getOut()::println);
         return ExitCode.AS_EXPECTED;
     }
 }

@@ -51,8 +51,8 @@ public final class UpCommand extends Subcommand {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Directory for data and logs; existing data is reused. Default: a temporary"
-                    + " directory, deleted with the cluster.")
+            description = "Directory for data and logs; existing data is reused. Default: a new directory"
+                    + " in ~/.minos/clusters, deleted with a cluster that has no keys.")
     private @Nullable Path data;
 
     @Option(
@@ -95,6 +95,7 @@ public final class UpCommand extends Subcommand {
                         + (compose.isGiven() ? " does not apply to a Compose project." : " requires --compose."));
             }
         }
+        StateFile.ofUser().describeAbandoned().forEach(spec.commandLine().getOut()::println);
         return background ? inBackground() : inForeground();
     }
 
@@ -150,8 +151,7 @@ public final class UpCommand extends Subcommand {
     }
 
     private void describeData(Path directory) {
-        String temporary = " are temporary, and deleted when the cluster stops"
-                + (compose.isGiven() ? "" : "; --data DIR keeps them");
+        String temporary = " are deleted when the cluster stops" + (compose.isGiven() ? "" : ", unless it has keys");
         spec.commandLine().getOut().println("data and logs in " + directory + (data == null ? temporary : ""));
     }
 
