@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,14 +52,14 @@ final class ClockJumpIT {
 
             jump(cluster, cluster.leader(), Duration.ofDays(1));
             String next = cluster.follower();
-            clocks.get(next).set(Duration.ofDays(2));
+            clock(next).set(Duration.ofDays(2));
             cluster.makeLeader(next);
             jump(cluster, next, Duration.ofDays(2));
             jump(cluster, next, Duration.ofDays(-1));
 
             for (String id : cluster.ids()) {
                 cluster.kill(id);
-                clocks.get(id).set(Duration.ofDays(3));
+                clock(id).set(Duration.ofDays(3));
             }
             start(cluster);
             jump(cluster, cluster.leader(), Duration.ofDays(3));
@@ -69,6 +70,10 @@ final class ClockJumpIT {
         }
     }
 
+    private ClockControl clock(String node) {
+        return Objects.requireNonNull(clocks.get(node));
+    }
+
     private void start(TestCluster cluster) throws Exception {
         cluster.start();
         cluster.ids().forEach(id -> pids.add(cluster.node(id).process().pid()));
@@ -76,7 +81,7 @@ final class ClockJumpIT {
 
     /** A key that expires after the jump shows that the leader has looked for what is due. */
     private void jump(TestCluster cluster, String node, Duration ahead) throws IOException {
-        clocks.get(node).set(ahead);
+        clock(node).set(ahead);
         cluster.acknowledged("PUT", "/key/brief?ttl=100ms", "v");
         cluster.await(
                 "a brief key to expire", () -> cluster.read(node, "/key/brief").statusCode() == 404);

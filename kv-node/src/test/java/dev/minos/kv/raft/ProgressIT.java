@@ -171,14 +171,17 @@ final class ProgressIT {
             cluster.put("k", "old");
             String lease = cluster.send("n1", "POST", "/lease?ttl=3s", "").body();
             long granted = System.nanoTime();
-            long applied = cluster.applied("n1");
+            String id = lease.replaceAll("(?s).*\"lease\":\"?(\\w+).*", "$1");
+            String before = cluster.get("n1", "/lease/" + id).body();
             cluster.await("most of the lease to pass", () -> System.nanoTime() - granted > MILLISECONDS.toNanos(2000));
             cluster.node("n1").process().pause();
             cluster.await("the end of the lease", () -> System.nanoTime() - granted > MILLISECONDS.toNanos(3400));
             cluster.node("n1").process().resume();
-            cluster.await("the grace period or the expiry", () -> cluster.applied("n1") > applied);
+            cluster.await("the grace period or the expiry", () -> {
+                HttpResponse<String> now = cluster.get("n1", "/lease/" + id);
+                return now.statusCode() < 500 && !now.body().equals(before);
+            });
 
-            String id = lease.replaceAll("(?s).*\"lease\":\"?(\\w+).*", "$1");
             assertEquals(200, cluster.send("n1", "PUT", "/lease/" + id, "").statusCode(), lease);
         }
     }
