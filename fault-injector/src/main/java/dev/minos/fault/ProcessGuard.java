@@ -64,6 +64,11 @@ public final class ProcessGuard implements AutoCloseable {
         return new ProcessGuard();
     }
 
+    /** From now on, as if {@link #startUnhooked} had started this guard. */
+    public void unhook() {
+        Threads.removeHook(hook);
+    }
+
     /**
      * Starts a process under the guard's supervision.
      *

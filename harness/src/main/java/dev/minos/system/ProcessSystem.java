@@ -7,6 +7,7 @@ import dev.minos.fault.FakeClock;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.support.InParallel;
+import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.host.NodeHosts;
 import dev.minos.system.internal.host.PortPlan;
 import dev.minos.system.internal.spi.Lifecycle;
@@ -139,6 +140,13 @@ public abstract class ProcessSystem implements SystemUnderTest, Cluster {
     /** Where a node's log and data are. */
     protected final Path home(String node) {
         return wiring.hosts().home(node);
+    }
+
+    /** Keeps local nodes running while the JVM shuts down, for a shutdown hook that still needs them and then closes this. */
+    public final void outlastShutdownHooks() {
+        if (wiring.hosts() instanceof LocalHosts local) {
+            local.unhook();
+        }
     }
 
     protected final Wiring wiring() {

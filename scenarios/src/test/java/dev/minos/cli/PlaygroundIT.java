@@ -170,6 +170,16 @@ final class PlaygroundIT {
                 "The cluster is down.\nIts temporary data was deleted.\n",
                 shell.run("./minos cluster down").text());
         assertEquals(List.of(), keptClusters());
+
+        Path output = shell.newOutput();
+        Process cluster = shell.begin("exec ./minos cluster up --nodes 1", output);
+        try {
+            shell.await(cluster, output, "ready;");
+        } finally {
+            cluster.toHandle().destroy();
+        }
+        assertTrue(cluster.waitFor(60, TimeUnit.SECONDS));
+        assertEquals(List.of(), keptClusters(), "after a signal");
     }
 
     private static String advice(Shell.Said said, String purpose) {

@@ -172,7 +172,9 @@ public final class LocalCluster implements AutoCloseable {
         new SecureRandom().nextBytes(random);
         String secret = HexFormat.of().formatHex(random);
         system.start(START_PATIENCE);
-        if (system instanceof MinosSystem) {
+        if (system instanceof MinosSystem minos) {
+            // After Ctrl-C, they are asked for their keys.
+            minos.outlastShutdownHooks();
             letFirstLead();
         }
         ControlServer control = ControlServer.start(this, secret);

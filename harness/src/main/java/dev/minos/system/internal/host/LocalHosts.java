@@ -46,6 +46,11 @@ public final class LocalHosts implements NodeHosts {
         return memory;
     }
 
+    /** See {@link ProcessGuard#unhook}. */
+    public void unhook() {
+        guard.unhook();
+    }
+
     @Override
     public Path home(String node) {
         return directory.resolve(node);
