@@ -13,6 +13,7 @@ import dev.minos.kv.store.internal.Heads;
 import dev.minos.kv.store.internal.Keys;
 import dev.minos.kv.store.internal.Leases;
 import dev.minos.kv.store.internal.Locks;
+import dev.minos.kv.store.internal.LogTime;
 import dev.minos.kv.store.internal.Quota;
 import dev.minos.kv.store.internal.Receipts;
 import dev.minos.kv.store.internal.Records;
@@ -70,6 +71,7 @@ public final class Store implements AutoCloseable {
     private final Receipts receipts;
     private final Keys keys;
     private final Locks locks;
+    private final Sessions sessions;
     private final Commands commands;
     private final Heads heads;
     private final Costs costs;
@@ -77,7 +79,8 @@ public final class Store implements AutoCloseable {
     /** Held while an entry is applied. */
     private final Lock applying = new ReentrantLock(true);
 
-    private Position applied;
+    private volatile Position applied;
+    private volatile @Nullable LogTime time;
     private volatile Usage usage;
 
     private Store(Options options, RocksDB db, StoreLimits limits) throws RocksDBException {
@@ -86,6 +89,7 @@ public final class Store implements AutoCloseable {
         this.withoutLog = new WriteOptions().setDisableWAL(true);
         byte[] stored = db.get(APPLIED);
         this.applied = position(stored);
+        this.time = LogTime.decode(db.get(LogTime.KEY));
         this.heads = new Heads(db);
         this.events = new EventLog(db, limits.events(), limits.eventBytes(), applied.index());
         if (stored == null || stored.length == APPLIED_BYTES) {
@@ -100,7 +104,8 @@ public final class Store implements AutoCloseable {
         this.receipts = new Receipts(db);
         this.keys = new Keys(db, this::get, events, leases, quota);
         this.locks = new Locks(db, keys, leases, quota);
-        this.commands = new Commands(db, keys, new Sessions(db, limits.sessions()), leases, quota, receipts, locks);
+        this.sessions = new Sessions(db, limits.sessions(), this::time);
+        this.commands = new Commands(db, keys, sessions, leases, quota, receipts, locks);
         this.garbage = new Garbage(db, task -> Daemons.start("minos-compaction", task));
         this.usage = new Usage(stateBytes(), 0);
     }
@@ -133,9 +138,14 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The last position whose effect the store holds. Only the applying thread sees the newest. */
+    /** The last position whose effect the store holds. */
     public Position applied() {
         return applied;
+    }
+
+    /** The time of the last command; null if it had none. */
+    public @Nullable LogTime time() {
+        return time;
     }
 
     public @Nullable Entry get(byte[] key) {
@@ -200,6 +210,24 @@ public final class Store implements AutoCloseable {
             return receipts.results(key);
         } catch (RocksDBException e) {
             throw new StoreException("reading the results of a transaction failed", e);
+        }
+    }
+
+    /** The result of a retry that must not enter the log, which might apply it again; null for any other command. */
+    public @Nullable Result recall(Command command) {
+        try {
+            return commands.beforeLog(applied.index(), command);
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a client's writes failed", e);
+        }
+    }
+
+    /** False for a new client while the store remembers as many as it may. */
+    public boolean hasRoomFor(Session session) {
+        try {
+            return sessions.hasRoomFor(session.client());
+        } catch (RocksDBException e) {
+            throw new StoreException("reading a client's writes failed", e);
         }
     }
 
@@ -271,10 +299,11 @@ public final class Store implements AutoCloseable {
         return events.forgottenUpTo();
     }
 
-    /** When the next key, lease or lock delay expires, {@link Change#NEVER} when none does. */
+    /** When the next key, lease, lock delay or client id expires, {@link Change#NEVER} when none does. */
     public long nextExpiryMillis() {
         try {
-            return Keys.earlier(keys.nextExpiryMillis(), locks.nextExpiryMillis());
+            return Keys.earlier(
+                    Keys.earlier(keys.nextExpiryMillis(), locks.nextExpiryMillis()), sessions.nextExpiryMillis());
         } catch (RocksDBException e) {
             throw new StoreException("finding the next key to expire failed", e);
         }
@@ -355,11 +384,17 @@ public final class Store implements AutoCloseable {
 
     /** Applies the command of the log entry at this position; only ever called with growing positions. */
     public Result apply(Position position, Command command) {
+        return apply(position, new CommandCodec.Timed(command, null));
+    }
+
+    /** The same with the entry's time, on which no result depends. */
+    public Result apply(Position position, CommandCodec.Timed entry) {
         if (position.index() <= applied.index()) {
             throw new IllegalArgumentException(position + " is already applied, the store is at " + applied);
         }
         try (WriteBatch batch = new WriteBatch()) {
-            Result result = write(position, command, batch);
+            record(entry.time(), batch);
+            Result result = write(position, entry.command(), batch);
             long state = stateBytes();
             usage = new Usage(state, usage.garbageBytes() + usage.stateBytes() + batch.getDataSize() - state);
             if (quota.limit() > 0) {
@@ -373,6 +408,15 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    private void record(@Nullable LogTime next, WriteBatch batch) throws RocksDBException {
+        if (next != null) {
+            batch.put(LogTime.KEY, next.encode());
+        } else if (time != null) {
+            batch.delete(LogTime.KEY);
+        }
+        time = next;
+    }
+
     private Result write(Position position, Command command, WriteBatch batch) throws RocksDBException {
         applying.lock();
         try {
@@ -382,6 +426,7 @@ public final class Store implements AutoCloseable {
             applied = position;
             keys.written();
             locks.written();
+            sessions.written();
             return result;
         } finally {
             applying.unlock();

@@ -171,14 +171,17 @@ final class ProgressIT {
             cluster.put("k", "old");
             String lease = cluster.send("n1", "POST", "/lease?ttl=3s", "").body();
             long granted = System.nanoTime();
-            long applied = cluster.applied("n1");
+            String id = lease.replaceAll("(?s).*\"lease\":\"?(\\w+).*", "$1");
+            String before = cluster.get("n1", "/lease/" + id).body();
             cluster.await("most of the lease to pass", () -> System.nanoTime() - granted > MILLISECONDS.toNanos(2000));
             cluster.node("n1").process().pause();
             cluster.await("the end of the lease", () -> System.nanoTime() - granted > MILLISECONDS.toNanos(3400));
             cluster.node("n1").process().resume();
-            cluster.await("the grace period or the expiry", () -> cluster.applied("n1") > applied);
+            cluster.await("the grace period or the expiry", () -> {
+                HttpResponse<String> now = cluster.get("n1", "/lease/" + id);
+                return now.statusCode() < 500 && !now.body().equals(before);
+            });
 
-            String id = lease.replaceAll("(?s).*\"lease\":\"?(\\w+).*", "$1");
             assertEquals(200, cluster.send("n1", "PUT", "/lease/" + id, "").statusCode(), lease);
         }
     }
@@ -328,7 +331,8 @@ final class ProgressIT {
         URI address = cluster.uri(id, "/");
         Socket socket = new Socket(address.getHost(), address.getPort());
         socket.setSoTimeout((int) PATIENCE.toMillis());
-        socket.getOutputStream().write((request + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
+        socket.getOutputStream()
+                .write((request + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
         return socket;
     }
 

@@ -22,6 +22,7 @@ import dev.minos.kv.store.internal.consul.Request;
 import dev.minos.kv.store.internal.consul.Trial;
 import dev.minos.kv.store.internal.txn.Evaluation;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.AttachmentKey;
 import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.util.List;
@@ -43,6 +44,13 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
 
     private static final HttpString IDEMPOTENCY_KEY = new HttpString("Idempotency-Key");
     private static final HttpString REPEATED = new HttpString("Minos-Repeated");
+
+    private static final AttachmentKey<Long> BEGAN_NANOS = AttachmentKey.create(Long.class);
+
+    /** Called before each attempt to handle a request, and so before its deadlines are computed. */
+    public static void begin(HttpServerExchange exchange) {
+        exchange.putAttachment(BEGAN_NANOS, System.nanoTime());
+    }
 
     /** An authorized command with its group. Only {@link #admit} makes one, so no write bypasses the {@link Guard}. */
     public static final class Admitted {
@@ -73,7 +81,7 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
         if (!supports(exchange, group, CommandCodec.formatOf(command))) {
             return;
         }
-        if (!group.leads()) {
+        if (!group.leads() || group.clock().hasFollowedSince(exchange.getAttachment(BEGAN_NANOS))) {
             replies.notLeader(exchange, group);
             return;
         }
@@ -85,7 +93,8 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
             group.write(new Command.Barrier());
         }
         imposeQuota(group);
-        propose(exchange, group, command)
+        Result known = recall(group, command);
+        (known != null ? CompletableFuture.completedFuture(known) : propose(exchange, group, command))
                 .thenApply(result -> ValueResponses.charged(exchange, result))
                 .thenAcceptAsync(result -> respond(exchange, group, command, result, applied), exchange.getIoThread())
                 .exceptionally(failure -> {
@@ -96,6 +105,21 @@ public record Writes(RaftNode raft, Replies replies, Limits limits) {
                     }
                     return null;
                 });
+    }
+
+    /** @throws BadRequestException if the write's client is one more than the group can remember */
+    private static @Nullable Result recall(KvGroup group, Command command) {
+        Session session = command.session();
+        if (session == null) {
+            return null;
+        }
+        if (!Objects.requireNonNull(group.read(store -> store.hasRoomFor(session)))) {
+            throw new BadRequestException(
+                    503,
+                    "too many clients have sent an Idempotency-Key in the last ten minutes; try again, and keep one"
+                            + " CLIENT for many writes");
+        }
+        return group.read(store -> store.recall(command));
     }
 
     /**
