@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +15,29 @@ public final class Internals {
 
     public static Object field(Object owner, String name) {
         try {
-            Field field = owner.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
+            return declared(owner, name).get(owner);
         } catch (ReflectiveOperationException e) {
             throw missing(owner, name, e);
         }
+    }
+
+    public static void set(Object owner, String name, Object value) {
+        try {
+            declared(owner, name).set(owner, value);
+        } catch (ReflectiveOperationException e) {
+            throw missing(owner, name, e);
+        }
+    }
+
+    /** The field may be a superclass's. */
+    private static Field declared(Object owner, String name) throws NoSuchFieldException {
+        Field field = Stream.<Class<?>>iterate(owner.getClass(), Objects::nonNull, Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(one -> one.getName().equals(name))
+                .findFirst()
+                .orElseThrow(NoSuchFieldException::new);
+        field.setAccessible(true);
+        return field;
     }
 
     /** Calls the method with this name and number of parameters. An {@link IOException} leaves as an unchecked one. */

@@ -1,8 +1,8 @@
 package dev.minos.kv.raft.internal.storage;
 
 import dev.minos.kv.internal.support.DurableFiles;
+import dev.minos.kv.internal.support.Internals;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,13 +37,10 @@ public final class VoteFile implements RaftStorageMetadataFile {
         Path current = storage.getStorageDir().getCurrentDir().toPath();
         // The previous process may have ended between the rename and the sync.
         DurableFiles.sync(current);
-        try {
-            @SuppressWarnings("unchecked") // Ratis reads it only through this interface
-            var writer = (AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref");
-            writer.set(new VoteFile(current, storage.getMetadataFile().getMetadata(), fatal));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Ratis has no RaftStorageImpl.metaFile.ref", e);
-        }
+        @SuppressWarnings("unchecked") // Ratis reads it only through this interface
+        var writer =
+                (AtomicReference<RaftStorageMetadataFile>) Internals.field(Internals.field(storage, "metaFile"), "ref");
+        writer.set(new VoteFile(current, storage.getMetadataFile().getMetadata(), fatal));
     }
 
     /** @param current the directory of the log */
@@ -52,12 +49,6 @@ public final class VoteFile implements RaftStorageMetadataFile {
         properties.setProperty("term", Long.toString(vote.getTerm()));
         properties.setProperty("votedFor", vote.getVotedFor().toString());
         DurableFiles.replace(current.resolve(NAME), NAME + ".new", properties);
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 
     /** Ratis would refuse a damaged file too, but not name it. */

@@ -1,12 +1,12 @@
 package dev.minos.kv.raft.internal.task;
 
 import dev.minos.kv.internal.cluster.StampingRpc;
+import dev.minos.kv.internal.support.Internals;
 import dev.minos.kv.raft.Chore;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.internal.group.PeerAddresses;
 import dev.minos.kv.security.Tls;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,7 @@ public final class AddressTracker extends Chore {
     private final KvGroup group;
     private final PeerAddresses addresses;
     private final @Nullable Tls tls;
-    /** The last term in which the members were looked for while it had a leader. */
-    private long searchedTerm = -1;
+    private final Searches schedule = new Searches();
 
     @SuppressWarnings("unchecked") // The type of the field.
     public AddressTracker(RaftServer server, KvGroup group, PeerAddresses addresses, @Nullable Tls tls) {
@@ -40,28 +39,30 @@ public final class AddressTracker extends Chore {
         this.group = group;
         this.addresses = addresses;
         this.tls = tls;
-        try {
-            Field field = PeerProxyMap.class.getDeclaredField("createProxy");
-            field.setAccessible(true);
-            var plain = (CheckedFunction<RaftPeer, Object, IOException>) field.get(connections);
-            CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> plain.apply(RaftPeer.newBuilder(peer)
-                    .setAddress(dialed.getOrDefault(peer.getId(), peer.getAddress()))
-                    .build());
-            field.set(connections, redirected);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Ratis has no PeerProxyMap.createProxy", e);
+        var plain = (CheckedFunction<RaftPeer, Object, IOException>) Internals.field(connections, "createProxy");
+        CheckedFunction<RaftPeer, Object, IOException> redirected = peer -> plain.apply(RaftPeer.newBuilder(peer)
+                .setAddress(dialed.getOrDefault(peer.getId(), peer.getAddress()))
+                .build());
+        Internals.set(connections, "createProxy", redirected);
+    }
+
+    /** When to look for members at former addresses. One that is back there can win an election before anyone has found it. */
+    static final class Searches {
+        /** The last term in which the members were looked for while it had a leader. */
+        private long searchedTerm = -1;
+
+        boolean isDue(long term, @Nullable String leader) {
+            boolean isDue = leader == null || term != searchedTerm;
+            if (leader != null) {
+                searchedTerm = term;
+            }
+            return isDue;
         }
     }
 
     @Override
     protected void look() {
-        // A member that is back at a former address can win an election before anyone has found it there.
-        long term = group.term();
-        boolean hasLeader = group.leader() != null;
-        boolean searches = !hasLeader || term != searchedTerm;
-        if (hasLeader) {
-            searchedTerm = term;
-        }
+        boolean searches = schedule.isDue(group.term(), group.leader());
         for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
             for (RaftPeer peer : group.division().getRaftConf().getCurrentPeers(role)) {
                 if (searches) {

@@ -1,7 +1,7 @@
 package dev.minos.kv.raft.internal.transport;
 
 import dev.minos.kv.internal.support.Daemons;
-import java.lang.reflect.Field;
+import dev.minos.kv.internal.support.Internals;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,25 +38,19 @@ public final class AppendsOnEventLoop implements ServerCallExecutorSupplier {
      * it needs only the lock of the log, which the handler has just taken too.
      */
     public static void replyDirectly(RaftServer.Division division) {
-        try {
-            Field field = division.getClass().getDeclaredField("serverExecutor");
-            field.setAccessible(true);
-            ExecutorService pool = (ExecutorService) field.get(division);
-            field.set(division, new ForwardingExecutorService() {
-                @Override
-                protected ExecutorService delegate() {
-                    return pool;
-                }
+        ExecutorService pool = (ExecutorService) Internals.field(division, "serverExecutor");
+        Internals.set(division, "serverExecutor", new ForwardingExecutorService() {
+            @Override
+            protected ExecutorService delegate() {
+                return pool;
+            }
 
-                @Override
-                public void execute(Runnable task) {
-                    Executor chosen = ThreadExecutorMap.currentExecutor() == null ? pool : Runnable::run;
-                    chosen.execute(task);
-                }
-            });
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Ratis has no RaftServerImpl.serverExecutor", e);
-        }
+            @Override
+            public void execute(Runnable task) {
+                Executor chosen = ThreadExecutorMap.currentExecutor() == null ? pool : Runnable::run;
+                chosen.execute(task);
+            }
+        });
     }
 
     @Override
