@@ -210,17 +210,6 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /**
-     * For a node that has run before.
-     *
-     * @throws IOException in one sentence, when the data of a group is missing
-     */
-    public static void requireData(RaftSettings settings) throws IOException {
-        for (Path group : directories(settings)) {
-            LogCheck.requireVote(group);
-        }
-    }
-
     private static List<Path> directories(RaftSettings settings) {
         KeyGroups keys = new KeyGroups(settings.groups());
         return IntStream.range(0, keys.number())
