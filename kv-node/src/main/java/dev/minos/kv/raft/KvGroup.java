@@ -4,6 +4,7 @@ import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.raft.internal.group.AppliedMessage;
 import dev.minos.kv.raft.internal.group.CheckedWrites;
 import dev.minos.kv.raft.internal.group.Conf;
+import dev.minos.kv.raft.internal.group.Confirmations;
 import dev.minos.kv.raft.internal.group.Debounce;
 import dev.minos.kv.raft.internal.group.Delays;
 import dev.minos.kv.raft.internal.group.HeavyWrites;
@@ -61,18 +62,14 @@ import org.jspecify.annotations.Nullable;
  * {@link #write} blocks while Ratis' log queue is full, so it is not for threads that serve sockets.
  */
 public final class KvGroup {
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
     /** Of a write for company, where entries take longer than between nodes in one place. */
     private static final Duration LONGEST_WAIT = Duration.ofMillis(10);
     /** So long followers may not hear of a commit; a client that writes again at once tells them of the last one. */
     private static final Duration LULL = Duration.ofMillis(20);
-    /** A read round that has taken this long asks the remaining followers, too. */
-    private static final Duration SLOW_ROUND = Duration.ofMillis(20);
 
     private final int number;
     private final RaftSettings settings;
     private final KvStateMachine machine;
-    private final RaftServer server;
     private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol submission;
     /** Shared by writes on their way into the log, and not by a leadership transfer. */
@@ -89,13 +86,12 @@ public final class KvGroup {
     private final ClusterIdentity identity;
     private final Membership membership;
     private final Snapshots snapshots;
-    private final SharedRounds confirmations;
+    private final Confirmations confirmations;
     private final ExecutorService proposals;
     private final WriteBatcher entries;
     private final WriteBatcher consulEntries;
     private final HeavyWrites heavy;
     private final Debounce commits;
-    private final Debounce slowRound;
     private final AtomicLong callIds = new AtomicLong();
     private volatile @Nullable Long dismissedNanos;
 
@@ -112,11 +108,9 @@ public final class KvGroup {
         this.number = number;
         this.settings = settings;
         this.machine = machine;
-        this.server = server;
         this.division = division;
-        // The server hands each request to a thread of Ratis and blocks its own until that has it in the log. Asking
-        // the
-        // division itself spares two changes of threads a write.
+        // The server hands each request to a thread of Ratis and blocks its own until that has it in the log.
+        // Asking the division itself spares two changes of threads a write.
         this.submission = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.index = transport.reads();
         this.silentTerm = transport.silentTerm();
@@ -132,14 +126,12 @@ public final class KvGroup {
                 joins,
                 new MemberCheck(division, index, delays, this::barrier));
         this.snapshots = new Snapshots(server, division, machine, settings.snapshotEvery(), callIds::incrementAndGet);
-        this.slowRound = new Debounce(SLOW_ROUND, index::askAll);
-        this.confirmations = new SharedRounds(
-                switch (settings.consistentReads()) {
-                    case READ_INDEX -> this::readRound;
-                    case LOG -> this::barrier;
-                    case RATIS -> this::ratisRead;
-                },
-                READ_TIMEOUT,
+        this.confirmations = new Confirmations(
+                settings.consistentReads(),
+                division,
+                index,
+                this::barrier,
+                () -> request(Message.EMPTY, RaftClientRequest.readRequestType()),
                 executor);
         this.proposals = HeavyWrites.thread("minos-proposals-" + number);
         this.heavy = new HeavyWrites(number, machine, settings.writeTimeout());
@@ -267,38 +259,16 @@ public final class KvGroup {
      * {@link NotLeadingException} on a node that does not lead.
      */
     public CompletableFuture<Long> readIndex() {
-        return confirmations.join();
+        return confirmations.confirm();
     }
 
     /** As {@link #readIndex}, for a read on a follower: the follower is also notified that the index is committed. */
     public CompletableFuture<Long> readIndexFor(String follower) {
-        return readIndex().thenApply(confirmed -> {
-            index.announceCommit(follower, confirmed);
-            return confirmed;
-        });
-    }
-
-    private CompletableFuture<Long> readRound() {
-        slowRound.signal();
-        return index.start(division);
+        return confirmations.confirmFor(follower);
     }
 
     private CompletableFuture<Long> barrier() {
         return write(new Command.Barrier()).thenApply(Result::index);
-    }
-
-    private CompletableFuture<Long> ratisRead() {
-        try {
-            return server.submitClientRequestAsync(request(Message.EMPTY, RaftClientRequest.readRequestType()))
-                    .thenApply(reply -> {
-                        if (!reply.isSuccess()) {
-                            throw new NotLeadingException("Ratis refused the read: " + reply.getException());
-                        }
-                        return machine.appliedIndex();
-                    });
-        } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
-        }
     }
 
     /**
