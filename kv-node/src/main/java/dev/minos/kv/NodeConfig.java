@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param failpoints the address that accepts failpoint rules, null for a node that has none
  * @param cacheBytes the memory that the stores take outside of the heap
  * @param writeTimeout after this a write that is still pending is reported as indeterminate
- * @param leaderLease how long a leader serves without hearing from a quorum
+ * @param leaderLease how long a leader answers default reads without hearing from a quorum; from {@code electionMin} on,
+ *     they can be stale
  */
 public record NodeConfig(
         Peer self,
@@ -73,7 +74,7 @@ public record NodeConfig(
         if (security.nodeToken() != null && security.tokens() == null) {
             throw new IllegalArgumentException("--node-token requires --tokens");
         }
-        requireSense(electionMin, electionMax, writeTimeout, leaderLease);
+        requireSense(electionMin, electionMax, writeTimeout);
         security.requireSafe(self);
         if (!isAlone) {
             requireConcrete("--http", Objects.requireNonNull(self.http()));
@@ -124,18 +125,14 @@ public record NodeConfig(
                 failpoints,
                 security,
                 onFollower,
-                RaftSettings.defaultLeaderLease(electionMax));
+                RaftSettings.safeLeaderLease(electionMin));
     }
 
-    private static void requireSense(Duration electionMin, Duration electionMax, Duration write, Duration lease) {
+    private static void requireSense(Duration electionMin, Duration electionMax, Duration write) {
         if (electionMin.compareTo(RaftSettings.LEAST_ELECTION) < 0 || electionMax.compareTo(electionMin) < 0) {
             throw new IllegalArgumentException("--election-timeout " + electionMin.toMillis() + "ms.."
                     + electionMax.toMillis() + "ms: MIN must be at least " + RaftSettings.LEAST_ELECTION.toMillis()
                     + "ms, and MAX at least MIN");
-        }
-        if (lease.compareTo(electionMin) < 0) {
-            throw new IllegalArgumentException("--leader-lease: must be at least the shortest election timeout, "
-                    + electionMin.toMillis() + "ms, or it would expire between heartbeats");
         }
         if (write.isZero()) {
             throw new IllegalArgumentException("--write-timeout: must be positive");

@@ -135,8 +135,8 @@ public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--leader-lease",
             paramLabel = "TIME",
-            description = "Time for which a leader serves without hearing from a quorum; bounds the staleness of"
-                    + " default reads. Default: three times the longest election timeout.")
+            description = "Time for which a leader answers default reads without hearing from a quorum. From the"
+                    + " shortest election timeout on, they can be stale. Default: nine tenths of that timeout.")
     private @Nullable String leaderLease;
 
     @Option(
@@ -330,7 +330,7 @@ public final class NodeMain implements Callable<Integer> {
                     secured,
                     onFollower(),
                     leaderLease == null
-                            ? RaftSettings.defaultLeaderLease(election.get(1))
+                            ? RaftSettings.safeLeaderLease(election.get(0))
                             : time("--leader-lease", leaderLease));
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(

@@ -166,7 +166,7 @@ final class ConfigFileTest {
         "election-timeout,2s..1s",
         "election-timeout,10ms..20ms",
         "write-timeout,0s",
-        "leader-lease,100ms",
+        "leader-lease,-100ms",
         "cache,1MiB"
     })
     void whatTheSchemaCannotSayIsRefusedWithItsLine(String name, String value) throws IOException {

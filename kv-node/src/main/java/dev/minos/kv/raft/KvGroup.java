@@ -18,6 +18,7 @@ import dev.minos.kv.raft.internal.group.Proposal;
 import dev.minos.kv.raft.internal.group.WriteBatcher;
 import dev.minos.kv.raft.internal.read.LeaderLease;
 import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.read.ReadLease;
 import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.store.Command;
@@ -78,6 +79,7 @@ public final class KvGroup {
     private final CheckedWrites checked = new CheckedWrites(this::propose, this::term);
     private final ReadIndex index;
     private final LeaderLease lease;
+    private final ReadLease readLease;
     private final AtomicLong silentTerm;
     private final AtomicReference<@Nullable Long> heardNanos;
     private final Delays delays;
@@ -113,6 +115,7 @@ public final class KvGroup {
         // Asking the division itself spares two changes of threads a write.
         this.submission = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.index = transport.reads();
+        this.readLease = transport.lease();
         this.silentTerm = transport.silentTerm();
         this.heardNanos = transport.heardNanos();
         this.addresses = joins.addresses();
@@ -141,7 +144,7 @@ public final class KvGroup {
                 new WriteBatcher(this::propose, LONGEST_WAIT, settings.writeTimeout(), proposals, System::nanoTime);
         this.commits = new Debounce(LULL, () -> index.announceCommit(division));
         this.lease = new LeaderLease(
-                settings.leaderLease(),
+                settings.quorumTimeout(),
                 index.acknowledgements(),
                 followers -> ReadIndex.completesQuorum(division, followers),
                 System::nanoTime);
@@ -285,13 +288,18 @@ public final class KvGroup {
     }
 
     /**
-     * Whether a local read that follows is stale by at most the leader lease. Followers can show an entry before the leader
-     * has applied it, so the leader's own lag counts too.
+     * Whether this node may answer a default read without a confirmation, once it has applied what it has committed. Unless the
+     * lease is raised, no other leader can have been elected before this call.
      */
     public boolean servesDefaultReads() {
-        return leads()
-                && (division.getRaftLog().getLastCommittedIndex() <= appliedIndex()
-                        || lag().compareTo(settings.leaderLease()) < 0);
+        if (settings.allowsStaleReads()) {
+            return leads();
+        }
+        return isReadyLeader()
+                && readLease.isHeld(
+                        ofLog(RaftLog::getLastCommittedIndex),
+                        followers -> ReadIndex.completesQuorum(division, followers))
+                && leads();
     }
 
     /** Whether this replica has not kept up with its group for several seconds, as with a hung disk. It does not block. */

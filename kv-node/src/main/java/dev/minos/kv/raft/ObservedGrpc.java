@@ -8,6 +8,7 @@ import dev.minos.kv.raft.internal.transport.AppendsOnEventLoop;
 import dev.minos.kv.raft.internal.transport.BacklogCheck;
 import dev.minos.kv.raft.internal.transport.Connections;
 import dev.minos.kv.raft.internal.transport.DiskCheck;
+import dev.minos.kv.raft.internal.transport.LeaseKeeping;
 import dev.minos.kv.raft.internal.transport.NodeAppender;
 import dev.minos.kv.raft.internal.transport.Observers;
 import dev.minos.kv.raft.internal.transport.RecipientCheck;
@@ -82,7 +83,7 @@ public final class ObservedGrpc implements RpcType {
                         server,
                         new Connections(
                                 grpc::getProxies, Duration.ofMillis(electionMax.toLong(TimeUnit.MILLISECONDS))));
-                return new StampingRpc(grpc, observers.identity(), observers::member);
+                return new StampingRpc(grpc, observers.identity(), observers::member, new LeaseKeeping(observers));
             }
 
             @Override

@@ -127,12 +127,15 @@ public final class RaftNode implements AutoCloseable {
                 log.warn("{}", mended);
             }
         }
-        Observers observers = new Observers(identity, keys.id(0), ending);
+        Observers observers = new Observers(identity, keys.id(0), settings, ending);
         StoreMemory memory = StoreMemory.of(settings.cacheBytes(), settings.groups());
         RaftService service = new RaftService(observers);
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         for (int i = 0; i < keys.number(); i++) {
             RaftGroupId id = keys.id(i);
+            if (!isFirstStart) {
+                observers.of(id).promise().renew();
+            }
             machines.put(id, new KvStateMachine(settings, memory, observers.of(id), ending));
         }
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);

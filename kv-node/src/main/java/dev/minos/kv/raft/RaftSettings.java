@@ -1,5 +1,6 @@
 package dev.minos.kv.raft;
 
+import dev.minos.kv.raft.internal.read.ReadLease;
 import dev.minos.kv.security.Tls;
 import dev.minos.kv.store.StoreLimits;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param interference test hooks between the node and Raft
  * @param tls both ends of every connection present a certificate; null for plain text
  * @param writeTimeout after this a write that is still pending is reported as indeterminate
- * @param leaderLease how long a leader serves without hearing from a quorum
+ * @param leaderLease how long a leader answers default reads without hearing from a quorum; from {@code electionMin} on,
+ *     they can be stale
  */
 public record RaftSettings(
         Path directory,
@@ -44,8 +46,8 @@ public record RaftSettings(
             throw new IllegalArgumentException("election timeout " + electionMin + ".." + electionMax
                     + ": MIN must be at least 50ms, and MAX at least MIN");
         }
-        if (leaderLease.compareTo(electionMin) < 0) {
-            throw new IllegalArgumentException("leader lease " + leaderLease + ": must be at least " + electionMin);
+        if (leaderLease.isNegative()) {
+            throw new IllegalArgumentException("leader lease " + leaderLease + ": must not be negative");
         }
     }
 
@@ -78,10 +80,29 @@ public record RaftSettings(
                 clock,
                 interference,
                 tls,
-                defaultLeaderLease(electionMax));
+                safeLeaderLease(electionMin));
     }
 
-    /** A follower can take two election timeouts to miss its leader, so a shorter lease would end before a failover. */
+    /** The default lease, within which no other leader can be elected. */
+    public static Duration safeLeaderLease(Duration electionMin) {
+        return Duration.ofNanos(ReadLease.usableNanos(electionMin.toNanos()));
+    }
+
+    /** Whether the leader answers default reads alone although another may have been elected. */
+    public boolean allowsStaleReads() {
+        return leaderLease.compareTo(electionMin) >= 0;
+    }
+
+    /**
+     * How long a node acts as the leader without hearing from a quorum. A follower can take two election timeouts to miss its
+     * leader, so with less, the leader would give up before a failover.
+     */
+    public Duration quorumTimeout() {
+        return allowsStaleReads() ? leaderLease : electionMax.multipliedBy(3);
+    }
+
+    /** @deprecated This was the default before 0.8.0, and allows stale reads. Use {@link #safeLeaderLease}. */
+    @Deprecated(since = "0.8.0")
     public static Duration defaultLeaderLease(Duration electionMax) {
         return electionMax.multipliedBy(3);
     }

@@ -184,6 +184,17 @@ final class LateMessagesIT {
 
     @Test
     @TakesLong
+    void aVoteWaitsUntilTheLeaseOfTheLastLeaderHasEnded() throws Exception {
+        long sent = System.nanoTime();
+        assertEquals("SUCCESS", await(append(term++)));
+
+        assertTrue(votesFor("n2", last));
+
+        assertTrue(System.nanoTime() - sent >= TimeUnit.MILLISECONDS.toNanos(350));
+    }
+
+    @Test
+    @TakesLong
     void aRequestToCampaignIsRefusedOnceItsLeaderHasGoneOn() throws Exception {
         LogEntryProto first = members(term, 1, "n1", "n2", "n3");
         assertEquals("SUCCESS", await(append(term, first, members(term, 2, "n1", "n2", "n3"))));

@@ -28,8 +28,17 @@ import org.apache.ratis.util.ProtoUtils;
  * Ratis' gRPC transport with a {@link Stamp} on each request. Ratis' log appender streams past this interface to
  * {@link #grpc}, so it stamps its requests itself. Any thread.
  */
-public record StampingRpc(GrpcServices grpc, ClusterIdentity identity, ClusterCheck.Members members)
+public record StampingRpc(
+        GrpcServices grpc, ClusterIdentity identity, ClusterCheck.Members members, Elections elections)
         implements GrpcServices, RaftServerAsynchronousProtocol {
+    /** Sees the requests that can elect a leader before they are sent. */
+    public interface Elections {
+        /** Returns the request to send, once it may be sent. */
+        RequestVoteRequestProto campaigning(RequestVoteRequestProto request) throws IOException;
+
+        void handingOver(StartLeaderElectionRequestProto request);
+    }
+
     private <Q> Q stamped(Q request) {
         RaftRpcRequestProto header = Objects.requireNonNull(Envelopes.header(request));
         RaftPeer recipient = members.find(
@@ -40,7 +49,9 @@ public record StampingRpc(GrpcServices grpc, ClusterIdentity identity, ClusterCh
     /** Ratis would close the group at any leader's order to shut down, even while this node joins. */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return askForVote(request).toBuilder().clearShouldShutdown().build();
+        return askForVote(elections.campaigning(request)).toBuilder()
+                .clearShouldShutdown()
+                .build();
     }
 
     /** Returns the reply as it is. */
@@ -61,6 +72,7 @@ public record StampingRpc(GrpcServices grpc, ClusterIdentity identity, ClusterCh
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
+        elections.handingOver(request);
         return grpc.startLeaderElection(stamped(request));
     }
 

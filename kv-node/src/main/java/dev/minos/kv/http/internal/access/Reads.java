@@ -51,10 +51,10 @@ public final class Reads {
 
     /** @param answer reads this node's state of the group and sends it */
     public void at(Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
-        if (level == Level.STALE || (level == Level.DEFAULT && group.servesDefaultReads())) {
+        if (level == Level.STALE) {
             answer.run();
         } else if (level == Level.CONSISTENT || group.leads()) {
-            when(confirmed(group), group, exchange, answer, answers);
+            answerWhen(ready(level, group), level, group, exchange, answer);
         } else {
             replies.notLeader(exchange, group);
         }
@@ -96,19 +96,29 @@ public final class Reads {
         }
     }
 
-    /**
-     * Serves a read here, whichever node leads. A follower has a default read confirmed, so it can show any committed entry.
-     * A leader therefore first applies all that it has committed, or clients would see an older value after a newer one.
-     */
+    /** Serves a read here, whichever node leads. A follower has a default read confirmed. */
     public void atAnyNode(Level level, List<KvGroup> groups, HttpServerExchange exchange, Runnable answer) {
         CompletableFuture<Void> ready = CompletableFuture.allOf(groups.stream()
                 .filter(group -> level != Level.STALE)
-                .map(group -> level == Level.DEFAULT && group.servesDefaultReads() ? caughtUp(group) : confirmed(group))
+                .map(group -> ready(level, group))
                 .toArray(CompletableFuture<?>[]::new));
+        answerWhen(ready, level, groups.get(0), exchange, answer);
+    }
+
+    /**
+     * Completes when a default or consistent read may be answered here. Followers can show any committed entry, so a leader
+     * within its lease first applies all that it has committed, or clients would see an older value after a newer one.
+     */
+    public CompletableFuture<Void> ready(Level level, KvGroup group) {
+        return level == Level.DEFAULT && group.servesDefaultReads() ? caughtUp(group) : confirmed(group);
+    }
+
+    private void answerWhen(
+            CompletableFuture<Void> ready, Level level, KvGroup group, HttpServerExchange exchange, Runnable answer) {
         if (level != Level.CONSISTENT && ready.isDone() && !ready.isCompletedExceptionally()) {
             answer.run();
         } else {
-            when(ready, groups.get(0), exchange, answer, answers);
+            when(ready, group, exchange, answer, answers);
         }
     }
 
@@ -148,7 +158,9 @@ public final class Reads {
 
     private static CompletableFuture<Void> caughtUp(KvGroup group) {
         long committed = group.division().getRaftLog().getLastCommittedIndex();
-        return appliedInTime(group, CompletableFuture.completedFuture(committed));
+        return committed <= group.appliedIndex()
+                ? CompletableFuture.completedFuture(null)
+                : appliedInTime(group, CompletableFuture.completedFuture(committed));
     }
 
     private static CompletableFuture<Void> appliedInTime(KvGroup group, CompletableFuture<Long> index) {

@@ -1,6 +1,7 @@
 package dev.minos.kv.http.internal.handler;
 
 import dev.minos.kv.http.internal.access.Reads;
+import dev.minos.kv.http.internal.request.Level;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.raft.KvGroup;
 import dev.minos.kv.raft.RaftNode;
@@ -69,8 +70,7 @@ final class HealthHandler {
                     Optional.of(new Problem("no_leader", "this node knows no ready leader")));
         }
         return CompletableFuture.allOf(raft.groups().stream()
-                        .filter(group -> !group.servesDefaultReads())
-                        .map(reads::confirmed)
+                        .map(group -> reads.ready(Level.DEFAULT, group))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> Optional.<Problem>empty())
                 .exceptionallyCompose(failure -> notReady("this node has not caught up, or the leader does not confirm"

@@ -52,7 +52,7 @@ public final class LeaderCheck {
             Supplier<CompletableFuture<Void>> stepDown,
             Supplier<CompletableFuture<Void>> handOver) {
         this.division = division;
-        this.leaseLength = settings.leaderLease();
+        this.leaseLength = settings.quorumTimeout();
         this.lease = lease;
         this.delays = delays;
         this.followers = transport.reads();

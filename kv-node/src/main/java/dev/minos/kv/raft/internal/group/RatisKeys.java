@@ -66,7 +66,7 @@ public final class RatisKeys {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, time(first));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, time(first.plus(FIRST_ELECTION.dividedBy(2))));
         // The server deposes its leaders after a pause of this length. See forGroups.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(settings.leaderLease()));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(settings.quorumTimeout()));
         // A cluster may begin with one member and grow.
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(keys, true);
         // A process that was stopped for long should take part again, not close.

@@ -42,13 +42,14 @@ final class AppendReceiver {
         boolean isCurrent = request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
         if (isCurrent) {
             group.heardNanos().set(System.nanoTime());
+            group.promise().renew();
         }
         AppendEntriesRequestProto news = withoutKnownEntries(request);
         boolean replaces = news.getEntriesCount() > 0
                 && news.getEntries(0).getIndex() < division.getRaftLog().getNextIndex();
         CompletableFuture<AppendEntriesReplyProto> reply = ((RaftServerAsynchronousProtocol) division)
                 .appendEntriesAsync(news)
-                .thenApply(group.strain()::mark);
+                .thenApply(made -> group.promise().state(group.strain().mark(made)));
         if (replaces && division.getRaftLog().contains(TermIndex.valueOf(news.getEntries(0)))) {
             // With the changes of members among the old entries, Ratis has dropped those among the new ones.
             synchronized (division) {

@@ -96,10 +96,7 @@ public final class RaftService extends RaftServerProtocolServiceGrpc.RaftServerP
 
     @Override
     public void requestVote(RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {
-        answer(
-                request.getServerRequest(),
-                replies,
-                group -> CompletableFuture.completedFuture(group.votes().answer(request)));
+        answer(request.getServerRequest(), replies, group -> group.votes().answer(request));
     }
 
     /** A leader takes no writes during a transfer, so it has given this one up if it has sent further entries. */
@@ -111,6 +108,10 @@ public final class RaftService extends RaftServerProtocolServiceGrpc.RaftServerP
                     > request.getLeaderLastEntry().getIndex()) {
                 throw new IOException("the request to campaign is outdated");
             }
+            observers
+                    .of(group.division().getMemberId().getGroupId())
+                    .promise()
+                    .handedOver(request.getLeaderLastEntry());
             return CompletableFuture.completedFuture(
                     ((RaftServerProtocol) group.division()).startLeaderElection(request));
         });

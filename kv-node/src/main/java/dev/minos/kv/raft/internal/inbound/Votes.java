@@ -43,7 +43,17 @@ final class Votes {
         this.state = Internals.field(division, "state");
     }
 
-    RequestVoteReplyProto answer(RequestVoteRequestProto request) throws IOException {
+    /** A vote is stored at once, and sent when this node's promise to the last leader has ended. */
+    CompletableFuture<RequestVoteReplyProto> answer(RequestVoteRequestProto request) throws IOException {
+        RequestVoteReplyProto reply = decide(request);
+        long delayNanos = reply.getServerReply().getSuccess() ? group.promise().delayNanos(request) : 0;
+        return delayNanos == 0
+                ? CompletableFuture.completedFuture(reply)
+                : new CompletableFuture<RequestVoteReplyProto>()
+                        .completeOnTimeout(reply, delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    private RequestVoteReplyProto decide(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto header = request.getServerRequest();
         RaftPeerId candidate = RaftPeerId.valueOf(header.getRequestorId());
         TermIndex theirs = TermIndex.valueOf(request.getCandidateLastEntry());

@@ -17,14 +17,19 @@ import org.apache.ratis.protocol.RaftPeerId;
 public final class Acknowledgements {
     private final Map<RaftPeerId, Long> sentNanos = new ConcurrentHashMap<>();
 
-    /** @param requests the call ids of the appender that got the reply, with the times at which it built them */
-    public void replied(RaftPeerId follower, long term, Timeline requests, AppendEntriesReplyProto reply) {
+    /**
+     * Returns when the request was sent, if the reply counts.
+     *
+     * @param requests the call ids of the appender that got the reply, with the times at which it built them
+     */
+    public OptionalLong replied(RaftPeerId follower, long term, Timeline requests, AppendEntriesReplyProto reply) {
         // A follower checks its log only after it has recognised the leader.
         boolean accepts = reply.getResult() == AppendResult.SUCCESS || reply.getResult() == AppendResult.INCONSISTENCY;
-        if (accepts && reply.getTerm() <= term) {
-            requests.reach(reply.getServerReply().getCallId())
-                    .ifPresent(sent -> sentNanos.merge(follower, sent, (a, b) -> a - b > 0 ? a : b));
-        }
+        OptionalLong sent = accepts && reply.getTerm() <= term
+                ? requests.reach(reply.getServerReply().getCallId())
+                : OptionalLong.empty();
+        sent.ifPresent(nanos -> sentNanos.merge(follower, nanos, (a, b) -> a - b > 0 ? a : b));
+        return sent;
     }
 
     public OptionalLong newest(RaftPeerId follower) {

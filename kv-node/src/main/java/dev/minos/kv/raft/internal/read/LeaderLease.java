@@ -12,11 +12,11 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the staleness of a leader's local reads. The lease runs from the latest moment such that a quorum has
+ * The time for which a node acts as the leader without hearing from a quorum. It runs from the latest moment such that a quorum has
  * acknowledged requests sent at or after it. No leader of a higher term existed at that moment, for the reason given in
  * {@link ReadIndex}, so whatever this node has missed is younger than the lease.
  *
- * <p>Unlike the lease of Ongaro's thesis §6.4.1, it delays no election and assumes nothing about the followers' timers. It
+ * <p>Unlike the {@link ReadLease}, it delays no election and assumes nothing about the followers' timers. It
  * therefore holds across leadership transfers, and acknowledgements from this node's earlier terms count too. Any thread.
  */
 public final class LeaderLease {

@@ -66,8 +66,8 @@ public final class FastFailover extends Chore {
         this.server = server;
         this.groups = groups;
         this.observers = observers;
-        // A heartbeat comes each half of the timeout, at the latest.
-        this.patienceMillis = electionMin.toMillis() * 2 / 3;
+        // No vote could be sent earlier: see VotePromise.
+        this.patienceMillis = electionMin.toMillis();
         this.turnMillis = electionMin.toMillis() / 2;
     }
 

@@ -157,7 +157,10 @@ public final class NodeAppender extends LogAppenderBase {
         }
         getLeaderState().onAppendEntriesReply(this, reply);
         group.strain().replied(follower, reply);
-        group.reads().acknowledgements().replied(getFollowerId(), term, calls, reply);
+        group.reads()
+                .acknowledgements()
+                .replied(getFollowerId(), term, calls, reply)
+                .ifPresent(sentNanos -> group.lease().acknowledged(getFollowerId(), sentNanos, reply));
         if (observers.isFirst(getServer().getMemberId().getGroupId())) {
             observers.gate().replied(follower, term, reply);
         }

@@ -5,7 +5,10 @@ import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.internal.cluster.Disks;
 import dev.minos.kv.internal.cluster.FormatGate;
 import dev.minos.kv.raft.Ending;
+import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.raft.internal.read.ReadIndex;
+import dev.minos.kv.raft.internal.read.ReadLease;
+import dev.minos.kv.raft.internal.read.VotePromise;
 import dev.minos.kv.raft.internal.storage.Backlog;
 import dev.minos.kv.raft.internal.storage.Transfers;
 import java.io.IOException;
@@ -30,6 +33,7 @@ public final class Observers {
     private final Map<RaftGroupId, Group> groups = new ConcurrentHashMap<>();
     private final ClusterIdentity identity;
     private final FormatGate gate;
+    private final RaftSettings settings;
     private final Ending ending;
     private final AtomicBoolean isStopping = new AtomicBoolean();
     private final AtomicLong receipts = new AtomicLong();
@@ -39,7 +43,8 @@ public final class Observers {
     private volatile Consumer<ClusterCheck.ForeignCall> foreign = call -> {};
 
     /** @param first group 0, whose log holds the identity */
-    public Observers(ClusterIdentity identity, RaftGroupId first, Ending ending) {
+    public Observers(ClusterIdentity identity, RaftGroupId first, RaftSettings settings, Ending ending) {
+        this.settings = settings;
         this.ending = ending;
         this.first = first;
         this.identity = identity;
@@ -119,8 +124,10 @@ public final class Observers {
             AtomicLong silentTerm,
             ClientId proposer,
             Committed applied,
-            AtomicReference<@Nullable Long> heardNanos) {
-        Group() {
+            AtomicReference<@Nullable Long> heardNanos,
+            ReadLease lease,
+            VotePromise promise) {
+        Group(RaftSettings settings) {
             this(
                     new ReadIndex(),
                     new Transfers(),
@@ -131,12 +138,14 @@ public final class Observers {
                     new AtomicLong(-1),
                     ClientId.randomId(),
                     new Committed(),
-                    new AtomicReference<@Nullable Long>());
+                    new AtomicReference<@Nullable Long>(),
+                    new ReadLease(settings.leaderLease(), System::nanoTime),
+                    new VotePromise(settings.electionMin(), System::nanoTime));
         }
     }
 
     public Group of(RaftGroupId id) {
-        return groups.computeIfAbsent(id, missing -> new Group());
+        return groups.computeIfAbsent(id, missing -> new Group(settings));
     }
 
     /** Ratis makes its transport before anything else knows of the server. */
