@@ -1,8 +1,10 @@
 package dev.minos.kv;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.client.Backup;
@@ -96,6 +98,28 @@ final class BackupIT {
             restored.join("n2", "n1", "--groups", "2");
             assertRestored(restored, "n2");
         }
+    }
+
+    @Test
+    @TakesLong
+    void aBackupReplacesOnlyOneOfTheSameCluster() throws Exception {
+        Path file = Files.createFile(directory.resolve("nightly"));
+        Path notes = Files.writeString(directory.resolve("notes"), "no backup");
+        try (TestCluster real = TestCluster.embedded(folder("real"), 1);
+                KvClient kv = client(real, "n1")) {
+            kv.cluster().backup(file);
+            kv.put("k", "precious");
+            long bytes = kv.cluster().backup(file).bytes();
+            assertEquals(bytes, Files.size(file));
+            assertThrows(IOException.class, () -> kv.cluster().backup(notes));
+        }
+        byte[] good = Files.readAllBytes(file);
+        try (TestCluster empty = TestCluster.embedded(folder("empty"), 1);
+                KvClient kv = client(empty, "n1")) {
+            assertThrows(IOException.class, () -> kv.cluster().backup(file));
+        }
+        assertArrayEquals(good, Files.readAllBytes(file));
+        assertEquals("no backup", Files.readString(notes));
     }
 
     @Test

@@ -82,10 +82,10 @@ public final class Cluster {
 
     /**
      * Saves a backup that holds every write acknowledged before this call. The file is readable by its owner alone, and
-     * appears, or replaces an older one, only when it is complete, verified and on disk. The token, if any, must be
-     * allowed to read every key.
+     * appears only when it is complete, verified and on disk. It replaces only an empty file or a backup of the same
+     * cluster. The token, if any, must be allowed to read every key.
      *
-     * @throws IOException when the file cannot be written
+     * @throws IOException when the file cannot be written or must not be replaced
      */
     public Backup backup(Path file) throws IOException {
         return backup(file, Level.CONSISTENT);
@@ -111,6 +111,7 @@ public final class Cluster {
                 backup = backup(Channels.newOutputStream(channel), level);
                 channel.force(true);
             }
+            BackupFiles.requireReplaceable(target, partial);
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);

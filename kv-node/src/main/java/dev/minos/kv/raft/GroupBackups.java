@@ -17,14 +17,17 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.FileUtils;
+import org.jspecify.annotations.Nullable;
 
 /** A snapshot of each group's store, for a backup; and its restoration into Ratis' directories. One thread. */
 public final class GroupBackups implements AutoCloseable {
     private final List<KvGroup> groups;
     private final List<Path> frozen = new ArrayList<>();
+    private final @Nullable UUID cluster;
     private final Instant created = Instant.now();
 
-    private GroupBackups(List<KvGroup> groups) {
+    private GroupBackups(List<KvGroup> groups, @Nullable UUID cluster) {
+        this.cluster = cluster;
         this.groups = groups;
     }
 
@@ -33,7 +36,7 @@ public final class GroupBackups implements AutoCloseable {
      * holds disk space, but no lock and no memory.
      */
     public static GroupBackups freeze(RaftNode raft) throws IOException {
-        GroupBackups backups = new GroupBackups(raft.groups());
+        GroupBackups backups = new GroupBackups(raft.groups(), raft.clusterId());
         try {
             for (KvGroup group : raft.groups()) {
                 Path temporary = group.division()
@@ -62,6 +65,9 @@ public final class GroupBackups implements AutoCloseable {
     }
 
     private void write(BackupWriter backup) throws IOException {
+        if (cluster != null) {
+            backup.nameCluster(cluster);
+        }
         for (KvGroup group : groups) {
             try {
                 StoreDump.write(frozen.get(group.number()), backup);

@@ -122,7 +122,9 @@ public final class StoreDump {
                 WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
                 Checkpoint checkpoint = Checkpoint.create(db)) {
             for (BackupReader.StoreRecord next = backup.next(); next != null; next = backup.next()) {
-                db.put(unlogged, next.key(), next.value());
+                if (next.key()[0] != Spaces.CLUSTER) {
+                    db.put(unlogged, next.key(), next.value());
+                }
             }
             begin(db, unlogged, position);
             checkpoint.createCheckpoint(snapshot.toString());

@@ -11,6 +11,8 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a backup. Numbers are big-endian. One thread.
@@ -24,6 +26,9 @@ import java.time.Instant;
  * Records are the store's own, so the format number is the store's. The last 32 bytes are the SHA-256 of all before them,
  * in every format: a client can verify a backup without parsing it.
  *
+ * <p>Since 0.8.0, the first record of the first group names the cluster. Clients find it at that fixed place, and to older
+ * releases it is a property of the cluster that they never read.
+ *
  * <p>A possibly stale backup has bit 16 of its format set. Releases that cannot warn about it refuse it as too new.
  */
 public final class BackupWriter {
@@ -31,9 +36,12 @@ public final class BackupWriter {
     static final int BUFFER_BYTES = 64 << 10;
     static final int POSSIBLY_STALE = 1 << 16;
 
+    private static final byte[] CLUSTER_KEY = "\6backupOf".getBytes(US_ASCII);
+
     private final OutputStream target;
     private final MessageDigest digest = sha256();
     private final DataOutputStream out;
+    private @Nullable UUID unwrittenCluster;
 
     public BackupWriter(OutputStream target, int groups, Instant created) throws IOException {
         this(target, groups, created, BuildVersion.FORMAT);
@@ -61,9 +69,18 @@ public final class BackupWriter {
         }
     }
 
+    /** Call it before the first group. */
+    public void nameCluster(UUID cluster) {
+        unwrittenCluster = cluster;
+    }
+
     public void beginGroup(long term, long index) throws IOException {
         out.writeLong(term);
         out.writeLong(index);
+        if (unwrittenCluster != null) {
+            record(CLUSTER_KEY, unwrittenCluster.toString().getBytes(US_ASCII));
+            unwrittenCluster = null;
+        }
     }
 
     /** @param key not empty */

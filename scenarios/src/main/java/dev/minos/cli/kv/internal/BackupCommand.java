@@ -27,7 +27,7 @@ public final class BackupCommand extends KvSubcommand {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "Output file, replaced only by a complete backup; - for standard output.")
+            description = "Output file, replaced only by a complete backup of the same cluster; - for standard output.")
     private String file = "";
 
     @Option(
