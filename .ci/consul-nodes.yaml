@@ -3,6 +3,7 @@ name: minos-as-consul
 description: Minos' own nodes, through Consul's API.
 peers: {each: '{id}={raft}/{http}/{peer-http}'}
 command: [minos, node, '--id={id}', '--http={http}', '--raft={raft}', '--data={data}', '--peers={peers}', --on-follower=forward, --insecure]
+after-start: [curl, -sS, --noproxy, '*', -X, POST, 'http://{http}/init']
 environment: {JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1'}
 options:
   election-timeout: ['--election-timeout={value}']

@@ -42,7 +42,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         subcommands = TokenCommand.class,
-        description = "Run one key-value node. Without --peers or --join it forms a single-node cluster.")
+        description =
+                "Run one key-value node. An empty one without --join founds a cluster, alone or with its --peers. If it listens"
+                        + " beyond loopback, it first waits for POST /init.")
 public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--config",

@@ -3,6 +3,7 @@ package dev.minos.system;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.kv.store.StoreLimits;
+import dev.minos.system.internal.minos.FoundingOrders;
 import dev.minos.system.internal.minos.Memory;
 import dev.minos.system.internal.minos.MinosClient;
 import dev.minos.system.internal.minos.MinosEvents;
@@ -40,6 +41,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     private final Build build;
     private final @Nullable Builds builds;
     private final boolean upgradesOnRestart;
+    private final FoundingOrders founding = new FoundingOrders();
     private final Set<String> rejoined = ConcurrentHashMap.newKeySet();
 
     /** @param directory gets a directory for each node, with its log and its data */
@@ -188,6 +190,13 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     @Override
     public @Nullable Builds builds() {
         return builds;
+    }
+
+    @Override
+    protected void whileNotReady() {
+        nodes().stream()
+                .filter(node -> command(node).listensBeyondLoopback())
+                .forEach(node -> founding.send(node, wiring().httpOf(node)));
     }
 
     @Override

@@ -119,6 +119,7 @@ final class HostsRunIT {
                 description: Minos' nodes, described.
                 command: ['%s', %s, --id, '{id}', --http, '{http}', --raft, '{raft}', --data, '{data}', --peers, '{peers}', --insecure]
                 peers: {each: '{id}={raft}/{http}'}
+                after-start: [curl, -sS, --noproxy, '*', -X, POST, 'http://{http}/init']
                 status: {get: /status, where: {/ready: 'true'}, leader: /leader}
                 requests:
                   read:

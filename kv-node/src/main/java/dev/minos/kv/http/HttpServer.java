@@ -20,6 +20,7 @@ import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.http.internal.ui.Origins;
 import dev.minos.kv.http.internal.ui.UiHandler;
 import dev.minos.kv.http.internal.watch.WatchHandler;
+import dev.minos.kv.internal.cluster.Founding;
 import dev.minos.kv.internal.memory.Capacity;
 import dev.minos.kv.internal.memory.Heap;
 import dev.minos.kv.internal.server.Admission;
@@ -179,7 +180,8 @@ public final class HttpServer implements AutoCloseable {
         BodyReader.leave(exchange);
         if (now == null) {
             exchange.getResponseHeaders().put(Headers.RETRY_AFTER, "1");
-            Replies.sendError(exchange, 503, "starting", "this node is starting", true);
+            String message = identity.founding().isAwaited() ? Founding.ADVICE : "this node is starting";
+            Replies.sendError(exchange, 503, "starting", message, true);
         } else if (target.path().equals("/") && method.equals("GET")) {
             Replies.redirect(exchange, 302, "/ui");
         } else if (target.path().equals("/v1/kv")) {

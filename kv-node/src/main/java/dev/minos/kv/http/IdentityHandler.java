@@ -6,6 +6,7 @@ import dev.minos.kv.http.internal.request.ServerJson;
 import dev.minos.kv.http.internal.response.Replies;
 import dev.minos.kv.identity.Identities;
 import dev.minos.kv.internal.cluster.ClusterRecord;
+import dev.minos.kv.internal.cluster.Founding;
 import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.raft.NodeStatus;
 import io.undertow.server.HttpServerExchange;
@@ -33,6 +34,7 @@ public final class IdentityHandler {
     private final BooleanSupplier holdsData;
     private final Supplier<List<NodeStatus.Member>> members;
     private final @Nullable ClusterRecord record;
+    private final Founding founding = new Founding();
     /** The disk of the last warning. A new node repeats its request many times a second. */
     private final AtomicReference<String> lastUnrecorded = new AtomicReference<>("");
 
@@ -58,6 +60,19 @@ public final class IdentityHandler {
         this.groups = groups;
         this.holdsData = holdsData;
         this.members = members;
+    }
+
+    public Founding founding() {
+        return founding;
+    }
+
+    public void init(HttpServerExchange exchange) {
+        if (founding.order()) {
+            Replies.sendJson(exchange, 200, Map.of("founding", true));
+        } else {
+            Replies.sendError(
+                    exchange, 409, "refused", "this node has a cluster already, or needs no order to get one", true);
+        }
     }
 
     int groups() {

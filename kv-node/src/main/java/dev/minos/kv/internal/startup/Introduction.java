@@ -3,6 +3,7 @@ package dev.minos.kv.internal.startup;
 import dev.minos.kv.http.PeerHttp;
 import dev.minos.kv.http.PeerHttp.Identity;
 import dev.minos.kv.identity.Identities;
+import dev.minos.kv.internal.cluster.Founding;
 import dev.minos.kv.internal.support.Daemons;
 import dev.minos.kv.raft.Peer;
 import java.io.IOException;
@@ -33,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Whoever knows the id under another incarnation ends it: the start is refused. (Not so who comes with --join under
  *       the id of a member that was removed: nothing that it promised as a member counts any more.)
- *   <li>If nobody who answers holds data, the cluster is being started, and it goes on as soon as, itself included, a
- *       majority is there. So a static cluster starts although a minority of it is down.
+ *   <li>If nobody who answers holds data, the cluster is being started. The node goes on once {@link Founding} allows it and,
+ *       itself included, a majority is there. So a static cluster starts although a minority of it is down.
  *   <li>If somebody holds data, a majority <em>without</em> this node must have answered (or all others, where they are
  *       fewer): an empty disk may come to a cluster that works without it, but must not be what makes one with data work
  *       again.
@@ -62,6 +63,7 @@ public final class Introduction implements AutoCloseable {
     private final PeerHttp peers;
     private final boolean joins;
     private final ClusterAdmission cluster;
+    private final Founding founding;
     private final Set<String> told = new HashSet<>();
     private final Set<String> disputed = new HashSet<>();
     /** Members that responded, but could not record this node. */
@@ -79,7 +81,9 @@ public final class Introduction implements AutoCloseable {
             Identities identities,
             PeerHttp peers,
             boolean joins,
-            ClusterAdmission cluster) {
+            ClusterAdmission cluster,
+            Founding founding) {
+        this.founding = founding;
         this.cluster = cluster;
         this.joins = joins;
         this.id = id;
@@ -121,12 +125,18 @@ public final class Introduction implements AutoCloseable {
             cluster.settleRestoreIndex(Map.of(), id, 1);
         }
         long lastTold = System.nanoTime();
-        while (!others.isEmpty() && !isLetIn(others, size)) {
+        if (founding.isAwaited()) {
+            log.info(Founding.ADVICE);
+        }
+        while (others.isEmpty() ? founding.isAwaited() : !isLetIn(others, size)) {
             if (System.nanoTime() - lastTold > TELL_NANOS) {
                 lastTold = System.nanoTime();
                 log.atInfo()
                         .addKeyValue("others", others.keySet())
-                        .log("an empty disk waits until enough of the others answer");
+                        .log(
+                                founding.isAwaited()
+                                        ? Founding.ADVICE
+                                        : "an empty disk waits until enough of the others answer");
             }
             Thread.sleep(PAUSE_MILLIS);
         }
@@ -185,6 +195,9 @@ public final class Introduction implements AutoCloseable {
             requireFree(answered.getValue());
             requireSameGroups(answered.getKey(), answered.getValue().groups());
             isData |= answered.getValue().data() && !ClusterAdmission.isJustRestored(answered.getValue());
+        }
+        if (!isData && founding.isAwaited()) {
+            return false;
         }
         // A list of peers has this node too, also if it is still to be added.
         boolean isOutsider = !answers.isEmpty() && answers.values().stream().allMatch(this::isRemoved);

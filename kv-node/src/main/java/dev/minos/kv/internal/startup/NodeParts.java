@@ -125,14 +125,18 @@ public final class NodeParts implements AutoCloseable {
         change.refuseCopy(cluster);
         ClusterAdmission admission = new ClusterAdmission(cluster, data);
         IdentityHandler identity = new IdentityHandler(identities, data.groups(), data::holdsData, this::members, data);
+        if (needsOrderToFound(config, bound)) {
+            identity.founding().require();
+        }
         HttpServer listening = HttpServer.listen(httpSettings(config, bound, tokens), identity, peers, executor);
         http = listening;
         stage = Stage.RAFT;
         Introduction first = new Introduction(
-                self.id(), data, identities, peers, !config.join().isEmpty(), admission);
+                self.id(), data, identities, peers, !config.join().isEmpty(), admission, identity.founding());
         introduction = first;
         if (!data.isAdmitted()) {
             introduce(first, admission, config);
+            identity.founding().end();
         }
         failpoints = config.failpoints() == null ? null : RaftFailpoints.open(config.failpoints());
         RaftSettings settings = settings(config, data, failpoints);
@@ -165,6 +169,13 @@ public final class NodeParts implements AutoCloseable {
                 .addKeyValue("tokens", tokens != null)
                 .addKeyValue("data", config.data())
                 .log("started");
+    }
+
+    /** A restore is an order too, and a node on loopback alone is a trial. */
+    private boolean needsOrderToFound(NodeConfig config, Peer bound) {
+        boolean isTrial = Stream.of(bound.raft(), Objects.requireNonNull(bound.http()))
+                .allMatch(address -> address.getAddress().isLoopbackAddress());
+        return !data.isAdmitted() && config.join().isEmpty() && data.backup() == null && !isTrial;
     }
 
     private List<Path> permanentFiles(RaftNode started) {

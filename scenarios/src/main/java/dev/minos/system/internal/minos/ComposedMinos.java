@@ -28,8 +28,19 @@ public final class ComposedMinos extends ComposeSystem implements ExactWorkloads
     /** By the id that a node gives itself. */
     private final Map<String, String> nodesById = new ConcurrentHashMap<>();
 
+    private final FoundingOrders founding = new FoundingOrders();
+
     public ComposedMinos(Site site) throws IOException {
         super(site);
+    }
+
+    @Override
+    protected void whileNotReady() throws IOException {
+        for (String node : nodes()) {
+            if (isRunning(node)) {
+                founding.send(node, address(node));
+            }
+        }
     }
 
     @Override

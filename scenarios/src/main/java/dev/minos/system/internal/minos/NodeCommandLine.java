@@ -41,12 +41,16 @@ public record NodeCommandLine(
         words.addAll(
                 List.of("--peers", peers.stream().map(PeerAddress::toString).collect(Collectors.joining(","))));
         words.addAll(List.of("--data", data.toString()));
-        if (!http.getAddress().isLoopbackAddress() || !raft.getAddress().isLoopbackAddress()) {
+        if (listensBeyondLoopback()) {
             // An address in a namespace of the testbed's own, or of a host that somebody lends for tests.
             words.add("--insecure");
         }
         options.forEach((name, value) -> words.addAll(List.of("--" + name, value)));
         return words;
+    }
+
+    public boolean listensBeyondLoopback() {
+        return !http.getAddress().isLoopbackAddress() || !raft.getAddress().isLoopbackAddress();
     }
 
     /** The words of a start for a node that is to be taken in by the others, which it reaches at the same addresses. */

@@ -23,6 +23,7 @@ public final class Routes {
     /** What a node can be asked from the first moment on. */
     public static List<Route> early(IdentityHandler identity) {
         return List.of(
+                Route.plain(Access.ADMIN, "POST", "/init", (e, target, body) -> identity.init(e)),
                 Route.plain(Access.NODE, "GET", "/identity", (e, target, body) -> identity.get(e)),
                 Route.withBody(Access.NODE, "POST", "/identity", (e, target, body) -> identity.post(e, body)));
     }
