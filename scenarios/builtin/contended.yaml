@@ -1,7 +1,7 @@
 name: contended
 description: No faults; clients write, delete and read two keys as fast as they can, and race to compare-and-set a third.
 nodes: 3
-# Long enough that a busy machine causes no election, after which the old leader could serve a stale default read.
+# Long enough that a busy machine causes no election, after which another store's old leader could serve a stale read.
 node-options: {election-timeout: 2s..4s}
 workload:
   keys: 2

@@ -1,10 +1,11 @@
 name: isolated-leader
-description: The leader is partitioned from its followers while clients still reach it, until one of its default reads is stale.
+description: The lease is raised to 6 s, and the leader is partitioned from its followers while clients still reach it, until one of its default reads is stale.
 nodes: 3
 node-options:
   # Short, so that the random length of the election changes the availability by a few points only.
   election-timeout: 400ms..1s
-  # Default reads are stale from the new leader's first write until this lease ends. A busy machine takes seconds to fail over.
+  # The default lease ends before an election. This one outlasts it, also on a busy machine, so default reads are stale
+  # from the new leader's first write until it ends.
   leader-lease: 6s
 workload:
   keys: 10

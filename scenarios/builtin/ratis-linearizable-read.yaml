@@ -5,6 +5,8 @@ node-options:
   consistent-reads: ratis
   # The old leader steps down after the upper bound; a follower starts an election near the lower one.
   election-timeout: 500ms..4s
+  # Keeps the default reads out of Ratis' read path.
+  leader-lease: 12s
 workload:
   keys: 5
   # A client that was redirected to the old leader soon looks for the new one.

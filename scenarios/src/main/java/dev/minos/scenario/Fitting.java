@@ -20,6 +20,7 @@ import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
 import dev.minos.system.SystemFactory;
+import dev.minos.system.internal.minos.SafeLease;
 import dev.minos.system.internal.spi.Logs;
 import dev.minos.system.internal.spi.TransactionClaims;
 import dev.minos.system.internal.spi.ValueSize;
@@ -358,8 +359,12 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
 
     private Map<String, Expectation> expectations(ModeMapping mapping, Workload workload, Set<String> leftOut) {
         Scenario scenario = mapping.scenario();
+        // Transactions in that mode do not check their reads when they commit.
+        boolean hasSafeLease = capabilities.contains(SafeLease.CAPABILITY)
+                && !workload.kind().needs().contains(Capability.TRANSACTIONS)
+                && SafeLease.holdsWith(scenario.nodeOptions());
         Map<String, Expectation> expectations =
-                new Expectations(mapping, !mapping.isBuiltIn() || hasMinosNodes(), leftOut::add).decide();
+                new Expectations(mapping, !mapping.isBuiltIn() || hasMinosNodes(), hasSafeLease, leftOut::add).decide();
         expectations.keySet().retainAll(workload.modes());
         if (Expectations.isStrict(scenario.expectations()) && !Expectations.isStrict(expectations)) {
             boolean isDeclaredWeak = mapping.modes().stream()

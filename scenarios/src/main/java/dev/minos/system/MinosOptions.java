@@ -5,6 +5,7 @@ import dev.minos.kv.NodeMain;
 import dev.minos.kv.http.Durations;
 import dev.minos.kv.raft.RaftSettings;
 import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.system.internal.minos.SafeLease;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,14 +75,14 @@ public final class MinosOptions {
         return Integer.parseInt(number);
     }
 
-    /** The lease of nodes whose options name it or an election timeout; null if the nodes will reject them. */
+    /** The lease, which bounds the staleness of default reads; null if it does not, or the nodes will reject the options. */
     static @Nullable Duration leaderLease(Map<String, String> options) {
-        String lease = options.get("leader-lease");
-        String electionMax = options.getOrDefault("election-timeout", "").replaceFirst(".*\\.\\.", "");
         try {
-            return lease == null
-                    ? RaftSettings.defaultLeaderLease(Durations.parse(electionMax))
-                    : Durations.parse(lease);
+            Duration election =
+                    Durations.parse(options.getOrDefault("election-timeout", "").replaceFirst("\\.\\..*", ""));
+            String given = options.get("leader-lease");
+            Duration lease = given == null ? RaftSettings.safeLeaderLease(election) : Durations.parse(given);
+            return lease.compareTo(election) < 0 && SafeLease.confirmsByRatis(options) ? null : lease;
         } catch (IllegalArgumentException reportedByTheNode) {
             return null;
         }

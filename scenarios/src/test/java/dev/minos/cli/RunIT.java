@@ -80,7 +80,7 @@ final class RunIT {
             name: short
             description: A leader is cut off until a default read is stale.
             nodes: 3
-            node-options: {election-timeout: 500ms..3s}
+            node-options: {election-timeout: 500ms..3s, leader-lease: 9s}
             workload:
               keys: 3
               timeout: 1s

@@ -12,6 +12,8 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.RaftFault;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.system.Capability;
+import dev.minos.system.MinosFactory;
+import dev.minos.testbed.internal.Store;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -73,6 +75,22 @@ final class FittingTest {
         assertEquals(List.of("node option leader-lease", "the expected violation in default reads"), fitted.leftOut());
         assertEquals(Expectation.ANY, fitted.scenario().expected("default"));
         assertEquals(SCENARIO.workload(), fitted.scenario().workload());
+    }
+
+    @Test
+    void defaultReadsOfMinosNodesMayBeStaleOnlyWithOptionsThatAllowIt() {
+        Fitting minos = new Store.Minos().fitting();
+        Scenario halves = ours("halves");
+        assertEquals(Expectation.LINEARIZABLE, minos.of(halves).scenario().expected("default"));
+        assertEquals(Expectation.KEPT, minos.of(ours("set")).scenario().expected("default"));
+        assertEquals(
+                Expectation.ANY,
+                new Fitting(new MinosFactory()).of(halves).scenario().expected("default"));
+        Map.of("leader-lease", "500ms", "upgrade-to", "other", "consistent-reads", "ratis")
+                .forEach((option, value) -> {
+                    Scenario with = ScenarioBuilder.of(halves, draft -> draft.nodeOptions = Map.of(option, value));
+                    assertEquals(Expectation.ANY, minos.of(with).scenario().expected("default"), option);
+                });
     }
 
     @Test

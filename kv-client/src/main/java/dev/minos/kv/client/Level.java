@@ -7,7 +7,7 @@ public enum Level {
     /** Linearizable: a majority has confirmed the leader after the request arrived. Costs one round between nodes. */
     CONSISTENT,
     /**
-     * The state of the node that believes it is the leader. Briefly stale if that node was deposed without noticing.
+     * The leader's state, without a quorum while its lease lasts. It can be stale if the nodes' {@code --leader-lease} is raised.
      */
     DEFAULT,
     /** The state of the node that receives the request, however old. */

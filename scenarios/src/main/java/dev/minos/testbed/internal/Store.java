@@ -9,6 +9,7 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.maelstrom.MaelstromWorkload;
 import dev.minos.system.Build;
+import dev.minos.system.Capability;
 import dev.minos.system.MinosFactory;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Rig;
@@ -21,11 +22,13 @@ import dev.minos.system.internal.compose.Layout;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.minos.ComposedMinos;
 import dev.minos.system.internal.minos.Priming;
+import dev.minos.system.internal.minos.SafeLease;
 import dev.minos.system.internal.spi.DeclaredSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +83,9 @@ public interface Store {
 
         @Override
         public Fitting fitting() {
-            return new Fitting(FACTORY);
+            Set<Capability> capabilities = new HashSet<>(FACTORY.capabilities());
+            capabilities.add(SafeLease.CAPABILITY);
+            return new Fitting(FACTORY.readModes(), capabilities, FACTORY.options());
         }
 
         @Override

@@ -18,9 +18,11 @@ import java.util.function.Consumer;
  * written. Of a mode that it refers to by role, the system's claim is expected.
  *
  * @param knowsViolations whether the violations that the scenario expects were written for this system
+ * @param hasSafeLease whether leader-local reads are linearizable with this scenario's node options, whatever the mode claims
  * @param leftOut receives what is no longer expected, in a few words
  */
-public record Expectations(ModeMapping mapping, boolean knowsViolations, Consumer<String> leftOut) {
+public record Expectations(
+        ModeMapping mapping, boolean knowsViolations, boolean hasSafeLease, Consumer<String> leftOut) {
     /** By the system's names. */
     public Map<String, Expectation> decide() {
         Map<String, Expectation> decided = new LinkedHashMap<>();
@@ -94,7 +96,8 @@ public record Expectations(ModeMapping mapping, boolean knowsViolations, Consume
     }
 
     private boolean isRequired(ReadMode mode) {
-        return mapping.scenario().workload().kind().isRequiredBy(mode.guarantee());
+        Guarantee claim = hasSafeLease && mode.role() == Role.LEADER_LOCAL ? Guarantee.LINEARIZABLE : mode.guarantee();
+        return mapping.scenario().workload().kind().isRequiredBy(claim);
     }
 
     private Expectation strict(ReadMode mode) {
