@@ -19,6 +19,7 @@ final class DefaultReadsIT {
     Path directory;
 
     @Test
+    @TakesLong
     void itDoesNotAnswerAloneOnceAnotherCanHaveBeenElected() throws Exception {
         try (TestCluster cluster = TestCluster.embedded(directory, 2, ELECTION)) {
             assertNotEquals(200, readAtTheLoneLeader(cluster));
