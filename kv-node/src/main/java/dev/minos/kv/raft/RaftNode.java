@@ -128,12 +128,15 @@ public final class RaftNode implements AutoCloseable {
                 log.warn("{}", mended);
             }
         }
-        Observers observers = new Observers(identity, keys.id(0), ending);
+        Observers observers = new Observers(identity, keys.id(0), settings, ending);
         StoreMemory memory = StoreMemory.of(settings.cacheBytes(), settings.groups());
         RaftService service = new RaftService(observers);
         Map<RaftGroupId, KvStateMachine> machines = new LinkedHashMap<>();
         for (int i = 0; i < keys.number(); i++) {
             RaftGroupId id = keys.id(i);
+            if (!isFirstStart) {
+                observers.of(id).promise().renew();
+            }
             machines.put(id, new KvStateMachine(settings, memory, observers.of(id), ending));
         }
         PeerAddresses addresses = new PeerAddresses(self, peers, identity);
@@ -208,17 +211,6 @@ public final class RaftNode implements AutoCloseable {
                 .join();
         if (!isDone) {
             throw new IOException("the log was not replayed within " + REPLAY_TIMEOUT.toMinutes() + " minutes");
-        }
-    }
-
-    /**
-     * For a node that has run before.
-     *
-     * @throws IOException in one sentence, when the data of a group is missing
-     */
-    public static void requireData(RaftSettings settings) throws IOException {
-        for (Path group : directories(settings)) {
-            LogCheck.requireVote(group);
         }
     }
 
