@@ -26,15 +26,4 @@ public record HttpSettings(
     public HttpSettings {
         hosts = List.copyOf(hosts);
     }
-
-    /** Without further names. */
-    public HttpSettings(
-            InetSocketAddress address,
-            Limits limits,
-            @Nullable Tls tls,
-            @Nullable Tokens tokens,
-            OnFollower onFollower,
-            Duration writeTimeout) {
-        this(address, limits, tls, tokens, onFollower, writeTimeout, List.of());
-    }
 }

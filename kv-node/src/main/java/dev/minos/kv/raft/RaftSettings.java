@@ -100,10 +100,4 @@ public record RaftSettings(
     public Duration quorumTimeout() {
         return allowsStaleReads() ? leaderLease : electionMax.multipliedBy(3);
     }
-
-    /** @deprecated This was the default before 0.8.0, and allows stale reads. Use {@link #safeLeaderLease}. */
-    @Deprecated(since = "0.8.0")
-    public static Duration defaultLeaderLease(Duration electionMax) {
-        return electionMax.multipliedBy(3);
-    }
 }
