@@ -16,4 +16,5 @@ schedule:
   - {wait: 1s, fault: clock all strobe 10s 400ms, for: 3s}
   - {wait: 1s, fault: clock all drift +100%, for: 2s}
 quiet: 1s
+reach: recovery
 expect: {strongest: linearizable, fencing: kept}

@@ -1,6 +1,7 @@
 package dev.minos.system;
 
 import dev.minos.fault.RaftControl;
+import dev.minos.fault.Trees;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.system.internal.minos.FoundingOrders;
@@ -16,6 +17,7 @@ import dev.minos.system.internal.spi.ExactWorkloads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -38,6 +40,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     private final List<String> spares;
     private final @Nullable Build later;
     private final boolean isPrimed;
+    private final boolean hasEarlierData;
     private final Build build;
     private final @Nullable Builds builds;
     private final boolean upgradesOnRestart;
@@ -73,6 +76,8 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
             throws IOException {
         super(nodes, directory, seed, rig);
         this.build = build;
+        this.hasEarlierData =
+                nodes.stream().anyMatch(node -> Files.exists(directory(node).resolve("raft")));
         this.options = new LinkedHashMap<>(nodeOptions);
         // Many nodes on few cores: with the node's own default a busy machine would depose leaders, and not the fault.
         options.putIfAbsent("election-timeout", "500ms..1000ms");
@@ -193,10 +198,31 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     }
 
     @Override
-    protected void whileNotReady() {
+    protected void whileNotReady() throws IOException {
+        if (hasEarlierData) {
+            takeRemovedNodesBack();
+        }
         nodes().stream()
                 .filter(node -> command(node).listensBeyondLoopback())
                 .forEach(node -> founding.send(node, wiring().httpOf(node)));
+    }
+
+    /** A node that was removed before the cluster last stopped would never get ready. */
+    private void takeRemovedNodesBack() throws IOException {
+        List<String> members;
+        try {
+            members = raft.members();
+        } catch (IOException nobodyLeads) {
+            return;
+        }
+        for (String node : nodes()) {
+            if (!members.contains(node) && !rejoined.contains(node)) {
+                process(node).kill();
+                Trees.remove(directory(node));
+                joinAtNextStart(node);
+                process(node).start();
+            }
+        }
     }
 
     @Override

@@ -163,6 +163,27 @@ final class PlaygroundIT {
 
     @Test
     @TakesLong
+    void theAdvisedStartKeepsTheOptionsAndTakesRemovedNodesBack() throws Exception {
+        Shell.Said said = shell.run(String.join(
+                "\n",
+                "./minos cluster up --background --nodes 4 --node-option max-value=1000 > started",
+                "./minos kv put a b",
+                "./minos fault remove n3",
+                "curl -fsS -d '{\"id\":\"n4\"}' -L $(grep -o 'http://[0-9.:]*' started | head -1)/remove",
+                "./minos cluster down"));
+        assertEquals("", failure(said));
+        String start = advice(said, "To start it again: ");
+        assertTrue(start.endsWith(" --node-option max-value=1000"), start);
+
+        assertEquals("", failure(shell.run("./" + start)));
+        assertEquals(
+                "b\n",
+                shell.run("./minos kv get a --level consistent --endpoint n4").text());
+        assertEquals("", failure(shell.run(advice(shell.run("./minos cluster down"), "To delete it: "))));
+    }
+
+    @Test
+    @TakesLong
     void aClusterWithoutKeysLeavesNoData() throws Exception {
         assertEquals("", failure(shell.run("./minos cluster up --background --nodes 1")));
         assertEquals(1, keptClusters().size());

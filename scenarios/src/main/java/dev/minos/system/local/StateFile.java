@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public final class StateFile {
     /** The directory in place of {@code ~/.minos}. */
     public static final String HOME = "MINOS_HOME";
 
+    private static final String OPTIONS = "options.txt";
     private static final Duration CLAIM_PATIENCE = Duration.ofSeconds(1);
 
     private final Path directory;
@@ -135,13 +137,28 @@ public final class StateFile {
             return List.of("Its temporary data was deleted.");
         }
         String kept = "Its data is kept in " + data + ".";
-        String word = data.toString().matches("[\\w./-]+") ? data.toString() : SshConnection.quote(data.toString());
+        String word = word(data.toString());
+        Path options = data.resolve(OPTIONS);
+        String more = Files.exists(options) ? Files.readString(options) : "";
         return isNewData(data)
                 ? List.of(
                         kept,
-                        "To start it again: minos cluster up --background --nodes " + nodes + " --data " + word,
+                        "To start it again: minos cluster up --background --nodes " + nodes + " --data " + word + more,
                         "To delete it: rm -r " + word)
                 : List.of(kept);
+    }
+
+    /** Keeps the further options of {@code minos cluster up} with its data, for the command that starts it again. */
+    public void keepOptions(Path data, List<String> words) throws IOException {
+        if (isNewData(data)) {
+            Files.writeString(
+                    data.resolve(OPTIONS),
+                    words.stream().map(one -> " " + word(one)).collect(Collectors.joining()));
+        }
+    }
+
+    private static String word(String text) {
+        return text.matches("[\\w./=-]+") ? text : SshConnection.quote(text);
     }
 
     private boolean isNewData(Path data) throws IOException {

@@ -123,10 +123,18 @@ public final class UpCommand extends Subcommand {
                 : LocalCluster.start(new LocalCluster.Plan(nodes, data, options, needs), StateFile.ofUser(), tell)) {
             Thread hook = new Thread(() -> closeQuietly(cluster), "cluster-down");
             Runtime.getRuntime().addShutdownHook(hook);
+            StateFile.ofUser().keepOptions(cluster.directory(), furtherOptions());
             describe(cluster);
             cluster.awaitDown();
         }
         return ExitCode.AS_EXPECTED;
+    }
+
+    private List<String> furtherOptions() {
+        List<String> words = new ArrayList<>(slowMotion ? List.of("--slow-motion") : List.of());
+        words.addAll(clocks ? List.of("--clocks") : List.of());
+        nodeOptions.forEach((name, value) -> words.addAll(List.of("--node-option", name + "=" + value)));
+        return words;
     }
 
     /** When a signal ends this process there is nobody left to tell. */
