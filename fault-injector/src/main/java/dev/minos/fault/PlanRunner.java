@@ -250,13 +250,13 @@ public final class PlanRunner {
                     || injector.areAllNodesDown();
             if (await(isDue) && await(System.nanoTime() + trigger.delay().toNanos())) {
                 beforehand.accept(step.fault());
-                hold(injectAtEarlierNode(trigger, armedNanos, named));
+                named = orFirstNode(named);
+                hold(inject(new FaultLog.Armed(trigger, armedNanos, named.get(0))));
             }
         }
 
-        private Injection injectAtEarlierNode(Trigger trigger, long armedNanos, List<String> earlier) {
-            named = earlier.isEmpty() ? injector.nodes().subList(0, 1) : earlier;
-            return inject(new FaultLog.Armed(trigger, armedNanos, named.get(0)));
+        private List<String> orFirstNode(List<String> earlier) {
+            return earlier.isEmpty() ? injector.nodes().subList(0, 1) : earlier;
         }
 
         private void strikeOn(Trigger trigger) {
@@ -277,7 +277,8 @@ public final class PlanRunner {
                 if (isStopped()) {
                     return;
                 } else if (it == null && trigger.strikesAnyway()) {
-                    injection = injectAtEarlierNode(trigger, armedNanos, earlier);
+                    named = orFirstNode(earlier);
+                    injection = inject(new FaultLog.Armed(trigger, armedNanos, null));
                 } else if (it == null) {
                     throw new CannotInjectException("the event never came ("
                             + (limit.equals(trigger.limit()) || bounds.phase() == null

@@ -83,6 +83,9 @@ public record Trigger(
             throw new IllegalArgumentException(
                     "expected one of the events " + String.join(", ", events) + ", not '" + text.strip() + "'");
         }
+        if (parts.group(2).matches("(?s).*\\sor\\s+anyway")) {
+            throw new IllegalArgumentException("expected 'within LIMIT' before 'or anyway', in '" + text.strip() + "'");
+        }
         return new Trigger(
                 Event.values()[events.indexOf(parts.group(1))],
                 parts.group(2).strip(),

@@ -64,6 +64,7 @@ final class AdaptivePlanTest {
                 "on restart soon:",
                 "on restart within 0s:",
                 "on restart or anyway:",
+                "on log ready or anyway:",
                 "until 0 writes within 1s:",
                 "until 5 writes:")) {
             assertThrows(

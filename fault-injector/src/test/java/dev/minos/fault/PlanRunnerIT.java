@@ -151,6 +151,14 @@ class PlanRunnerIT {
         assertEquals(lines, Plan.parse(lines).lines());
         new PlanRunner(injector, 1, over::get).follow(Plan.parse(lines));
         assertEquals(
+                List.of("n3"),
+                entries.stream()
+                        .flatMap(entry -> Stream.ofNullable(entry.armed()))
+                        .flatMap(armed -> Stream.ofNullable(armed.node()))
+                        .distinct()
+                        .toList(),
+                "only an event that came has a node");
+        assertEquals(
                 List.of("isolate n1", "isolate n3", "pause n2", "pause n3"),
                 entries.stream()
                         .filter(entry -> entry.phase() == FaultLog.Phase.HEALED)

@@ -37,8 +37,7 @@ final class SwarmTest {
             work.add(scenario.workload().kind().word());
         }
         assertTrue(
-                faults.containsAll(
-                        Set.of("kill leader", "kill all", "partition ring", "lose", "delay", "remove", "clock")),
+                faults.containsAll(Set.of("kill it", "kill all", "partition ring", "lose", "delay", "remove", "clock")),
                 faults::toString);
         assertTrue(work.containsAll(Set.of("registers", "counter", "set", "lock", "watch", "pages")), work::toString);
     }

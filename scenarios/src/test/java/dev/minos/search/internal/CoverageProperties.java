@@ -140,14 +140,10 @@ final class CoverageProperties {
     }
 
     @Property(tries = 2)
-    void theFirstChainsRunOnThreeNodesThatKeepTheirLogs(@ForAll long seed) throws IOException {
-        List<Scenario> chains = minutes(3, SimulatedStore.LIGHT_RAFT, seed).stream()
-                .filter(ran -> ran.episode().strategy().equals("chains"))
-                .map(ran -> ran.episode().fitted())
-                .limit(2)
-                .toList();
-        assertEquals(List.of(3, 3), chains.stream().map(Scenario::nodes).toList());
-        chains.forEach(chain -> assertEquals(Map.of(), chain.nodeOptions()));
+    void aHeavyStoreGetsWalksInPlaceOfChains(@ForAll long seed) throws IOException {
+        List<Ran> all = minutes(10, SimulatedStore.HEAVY_RAFT, seed);
+        assertEquals(0, millis(all, ran -> ran.episode().strategy().equals("chains")));
+        assertTrue(millis(all, ran -> ran.episode().strategy().equals("walk")) > millis(all, any -> true) / 2);
     }
 
     @Property(tries = 2)

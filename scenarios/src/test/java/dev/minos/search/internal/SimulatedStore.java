@@ -137,7 +137,7 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
         overwrite(directory.resolve(RunEvents.FILE), """
                 {"event": "new-leader", "time": %d}
                 {"event": "snapshot"}
-                """.formatted(NANOS + 1));
+                """.formatted(250 * NANOS));
         Duration took = Duration.ofMillis(millis)
                 .plus(steps.isEmpty() ? episode.timing().time() : Duration.ZERO);
         return new RunResult(

@@ -109,7 +109,7 @@ final class Elections {
         } else if (now.term() >= leaderTerm) {
             boolean isNew = before == null || !before.leads() || before.term() < now.term();
             commits += before != null && !isNew && now.commit() > before.commit() ? 1 : 0;
-            if (isNew || (leader == null && node.equals(previous))) {
+            if (isNew || leader == null) {
                 lead(now, isNew && isChange);
             }
         }

@@ -84,7 +84,7 @@ public final class FaultTimeline {
             case INSTALLED -> {
                 spans.put(entry.id(), Span.of(entry));
                 noteForcedStop(entry);
-                if (entry.armed() != null) {
+                if (entry.armed() != null && entry.armed().node() != null) {
                     causes.put(
                             entry.id(),
                             " (on " + entry.armed().trigger().event().text() + " at "

@@ -84,6 +84,16 @@ final class EventDetectionTest {
     }
 
     @Test
+    void aLeaderLeadsAgainOnceARivalsBriefClaimHasEnded() {
+        Elections elections = new Elections(log);
+        elections.answered(status("n1", "leader", 0));
+        elections.answered(status("n2", "leader", 0));
+        elections.answered(status("n2", "follower", 0));
+        elections.answered(status("n1", "leader", 0));
+        assertEquals("n1", elections.leader());
+    }
+
+    @Test
     void onlyAWriteAfterItsTriggerWasArmedNamesTheLeader() {
         Elections elections = new Elections(log);
         elections.answered(status("n2", "leader", 1));

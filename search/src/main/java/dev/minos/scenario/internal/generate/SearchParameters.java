@@ -71,7 +71,7 @@ public interface SearchParameters {
         double OUTAGES = 0.5;
 
         /** Of single faults, while some kind has not run. */
-        double UNTRIED_FAULTS = 0.45;
+        double UNTRIED_FAULTS = 0.65;
 
         /** Of single faults, while some workload has not met some family. */
         double UNMET_PAIRS = 0.3;

@@ -160,10 +160,11 @@ final class WalkFaults {
 
     /** @param isLast whether no step follows. After an I/O error, a store may refuse all work until it is restarted */
     Optional<Fault> other(String node, boolean isLast) {
+        Predicate<FaultTemplate> isError = fault -> fault.kind().impact() == Impact.MAY_END;
         return draw(
-                others.stream()
-                        .filter(fault -> isLast || fault.kind().impact() != Impact.MAY_END)
-                        .toList(),
+                isLast
+                        ? Choices.preferring(others, isError)
+                        : others.stream().filter(isError.negate()).toList(),
                 node);
     }
 

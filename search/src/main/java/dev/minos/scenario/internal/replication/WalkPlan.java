@@ -185,7 +185,9 @@ final class WalkPlan {
         }
         if (step.takesLeader && knowsLeader && (Walk.awaitsFirstElection(context) || choices.chance(0.5))) {
             long delay = choices.chance(0.5) ? 0 : choices.between(election / 20.0, (double) election);
-            return When.instead(0).onOrAnyway(Event.NEW_LEADER, delay, patience(step));
+            return When.instead(0)
+                    .onOrAnyway(
+                            Event.NEW_LEADER, delay, Walk.awaitsFirstElection(context) ? patience : usualWait(step));
         }
         When drained = When.instead(DRAINED + 3 * faults.delay);
         long writing = choices.between(MOST_WRITING / 200.0, (double) MOST_WRITING);
@@ -204,12 +206,14 @@ final class WalkPlan {
         return When.instead(0).onOrAnyway(event, choices.between(1, election / 2.0), latest);
     }
 
-    /** A store that may have no majority gets only the time that it would need with one, also for a node that is starting. */
+    /** A store that may have no majority gets only the time that it would need with one. */
     private long patience(Step step) {
-        long usual = (step.takesLeader ? 4 : 2) * context.failover();
-        return step.service == Service.OWED
-                ? patience
-                : usual + (wasDown ? context.profile().restart() : 0);
+        return step.service == Service.OWED ? patience : usualWait(step);
+    }
+
+    private long usualWait(Step step) {
+        return (step.takesLeader ? 4 : 2) * context.failover()
+                + (wasDown ? context.profile().restart() : 0);
     }
 
     /** A step with a delay does not hold up the end of the previous one. */

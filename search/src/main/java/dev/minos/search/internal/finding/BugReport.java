@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,9 +22,11 @@ import java.util.stream.Stream;
  * an indented block, where Markdown has no markup.
  */
 record BugReport(LocatedFinding located, Entry.Start start) {
-    private static final Pattern VERSION = Pattern.compile("(?i)(?<!java.)version\\W{1,4}v?\\d+\\.\\d+");
-    private static final Pattern SECRET =
-            Pattern.compile("(?i)((?:token|pass|secret|key|auth)[\\w-]*[= ]|://[^\\s:/]*:(?=\\S*@))[^\\s@]+");
+    /** The word before a version says whose it is. Those of protocols and formats seldom have three parts. */
+    private static final Pattern VERSION =
+            Pattern.compile("(?i)(?:[\\w-]+[ .])?(?:version\\W{1,4}v?|\\bv)\\d+\\.\\d+\\.\\d+(?:[.+-]?\\w)*");
+
+    private static final Pattern OF_RUNTIME = Pattern.compile("(?i)(java|jvm|go|os|python)\\W.*");
     /** A store names its version when it starts. */
     private static final int LINES_OF_A_START = 200;
 
@@ -35,8 +38,7 @@ record BugReport(LocatedFinding located, Entry.Start start) {
         List<String> setup = new ArrayList<>();
         version().ifPresent(text -> setup.add("version  " + text));
         system.filter(file -> file.has("command"))
-                .map(file ->
-                        SECRET.matcher(String.join(" ", file.texts("command"))).replaceAll("$1***"))
+                .map(file -> CommandText.withoutSecrets(file.texts("command")))
                 .ifPresent(command -> setup.add("command  " + command));
         setup.addAll(FindingText.conditions(finding));
         List<String> scenario = new ArrayList<>(reproduction.shown());
@@ -90,9 +92,10 @@ record BugReport(LocatedFinding located, Entry.Start start) {
             try (Stream<String> lines =
                     first.isEmpty() ? Stream.of() : Files.lines(first.get(), StandardCharsets.ISO_8859_1)) {
                 return lines.limit(LINES_OF_A_START)
-                        .flatMap(line -> VERSION.matcher(line).results().map(found -> line.substring(found.start())))
+                        .flatMap(line -> VERSION.matcher(line).results().map(MatchResult::group))
+                        .filter(OF_RUNTIME.asMatchPredicate().negate())
                         .findFirst()
-                        .map(text -> "its log says '" + text.replaceFirst("(\\d\\.[\\w.+-]+).*", "$1") + "'");
+                        .map(text -> "its log says '" + text + "'");
             }
         }
     }

@@ -109,7 +109,8 @@ final class WalkTest {
                                 .filter(walk -> walk.faults().stream()
                                         .anyMatch(fault -> fault.line().matches(line)))
                                 .count(),
-                        5,
+                        // A link that is among a walk's options is not always drawn.
+                        option.endsWith(" link") ? 9 : 5,
                         option));
     }
 

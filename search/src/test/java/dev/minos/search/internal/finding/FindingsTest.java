@@ -261,18 +261,25 @@ final class FindingsTest {
     void aSummaryNamesTheStoresVersionAndCommandButNoSecret(@TempDir Path out) throws Exception {
         SearchRecord search = search(out, "", List.of(crash("crashed/nil")), "kill");
         LocatedFinding finding = search.findings().get(0);
-        Files.writeString(
-                finding.run().resolve("system.yaml"),
-                "name: shelf\ncommand: [shelf, --token, hunter2, '--db=sql://me:hunter2@{host}', --password=hunter2]\n");
+        Files.writeString(finding.run().resolve("system.yaml"), """
+                name: shelf
+                command: [java, -Xmx1g, Shelf, --id, '{id}', '--listen=http://{http}', --batch=64, --pw, hunter2, -phunter2,
+                          -H, 'Authorization: Bearer hunter2', 'sql://me:hunter2@{host}', 'secret=hunter2 b', --pin-token, '1234']
+                """);
         Path logs = Files.createDirectories(finding.run().resolve("nodes/n1"));
         Files.writeString(
-                logs.resolve("node.log"), "java.version=17.0.2\n12:00 INFO version: 3.3.0-rc1, built today\n");
+                logs.resolve("node.log"),
+                "java.version=17.0.2\nprotocol version 1.1\n12:00 INFO: shelf v3.3.0-rc1, starting\n");
 
         String summary = new BugReport(finding, search.starts().get(0)).markdown();
 
         assertTrue(summary.startsWith("# shelf: "), summary);
-        assertTrue(summary.contains("version  its log says 'version: 3.3.0-rc1'\n"), summary);
-        assertTrue(summary.contains("command  shelf --token *** --db=sql://me:***@{host} --password=***\n"), summary);
+        assertTrue(summary.contains("version  its log says 'shelf v3.3.0-rc1'\n"), summary);
+        assertTrue(
+                summary.contains(
+                        "command  java -Xmx1g Shelf --id {id} --listen=http://{http} --batch=64 --pw *** *** -H *** ***"
+                                + " secret=*** --pin-token ***\n"),
+                summary);
         assertEquals(1, Pattern.compile("at <init>").matcher(summary).results().count(), summary);
     }
 
