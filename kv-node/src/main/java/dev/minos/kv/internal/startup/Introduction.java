@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Whoever knows the id under another incarnation ends it: the start is refused. (Not so who comes with --join under
  *       the id of a member that was removed: nothing that it promised as a member counts any more.)
- *   <li>If nobody who answers holds data, the cluster is being started. The node goes on once {@link Founding} allows it and,
+ *   <li>If no node that answers holds data, the cluster is being started. The node goes on once {@link Founding} allows it and,
  *       itself included, a majority is there. So a static cluster starts although a minority of it is down.
  *   <li>If somebody holds data, a majority <em>without</em> this node must have answered (or all others, where they are
  *       fewer): an empty disk may come to a cluster that works without it, but must not be what makes one with data work

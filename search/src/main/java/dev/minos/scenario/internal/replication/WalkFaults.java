@@ -53,7 +53,9 @@ final class WalkFaults {
                 Choices.preferring(possible, way -> kinds.contains(way.kind())),
                 way -> !Walk.awaitsFirstElection(context) || way.removesOne());
         long mostDelay = Math.min(Millis.MOST_CHAIN_DELAY, context.profile().election() / 4);
-        delay = option("slow links", FaultKind.SLOW, Shape.ALL_LINKS).isEmpty() ? 0 : choices.between(5, mostDelay);
+        delay = option("slow links", FaultKind.SLOW, Shape.ALL_LINKS).isEmpty()
+                ? 0
+                : choices.between(5, (double) mostDelay);
         links.addAll(option("held link", FaultKind.CUT, Shape.LINK));
         links.addAll(option("narrow link", FaultKind.THROTTLE, Shape.NODE));
         members = option("members", FaultTemplate::takesAMember);
