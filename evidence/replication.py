@@ -36,13 +36,15 @@ def millis(episodes: list[Record]) -> int:
 
 def part(episode: Record) -> float:
     """Returns the part of its plan that took effect."""
-    return min(1, episode["time"]["faults"] / len(episode["plan"]))
+    faults: int = episode["time"]["faults"]
+    return min(1, faults / len(episode["plan"]))
 
 
 def row(name: str, episodes: list[Record]) -> list[str]:
     """An episode that could not run has no `time`."""
     judged = list(filter(is_judged, episodes))
-    aimed = [{**episode, "millis": episode["millis"] * part(episode)} for episode in filter(breaks_replication, episodes)]
+    aimed = [{**episode, "millis": episode["millis"] * part(episode)}
+             for episode in filter(breaks_replication, episodes)]
     undecided = [episode for episode in episodes if not is_judged(episode)]
     minutes = max((episode["time"]["afterMillis"] for episode in episodes if episode.get("time")), default=1) / 60_000
     return [
