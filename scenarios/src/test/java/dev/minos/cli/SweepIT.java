@@ -34,7 +34,9 @@ final class SweepIT {
     @CsvSource({"read", "write"})
     void anIgnoredErrorIsFoundAtItsCallAndReplays(String call) throws Exception {
         String said = sweep(call, 1, "--stop-at-violation");
-        assertTrue(said.contains("file " + call + " log following") && said.contains("reproduced in 1 of 1"), said);
+        assertTrue(
+                said.contains("at the call '" + call + " log following") && said.contains("reproduced in 1 of 1"),
+                said);
     }
 
     private String sweep(String ignored, int code, String option) throws Exception {
