@@ -43,6 +43,9 @@ record BugReport(LocatedFinding located, Entry.Start start) {
         setup.addAll(FindingText.conditions(finding));
         List<String> scenario = new ArrayList<>(reproduction.shown());
         scenario.replaceAll(step -> "fault    " + step);
+        if (!reproduction.nearest().isEmpty() && !reproduction.withoutFaults()) {
+            scenario.add(0, "faults   " + reproduction.remark());
+        }
         // The directory is elsewhere after a download. A command has it as the start of a word, which may be quoted.
         String directory = ReplayLine.word(located.run()).replaceAll("^'|'$", "");
         scenario.add("run      " + located.command().replace(directory, "EPISODE"));

@@ -258,6 +258,19 @@ final class FindingsTest {
     }
 
     @Test
+    void aSummarySaysThatItShowsOnlyAPartOfALongPlan(@TempDir Path out) throws Exception {
+        SearchRecord search = search(out, "", List.of(KIND), "kill");
+        Entry.Reproduction part = new Entry.Reproduction(
+                "finding.yaml", List.of("0s kill n1", "1s kill n2"), "", 1, 1, false, List.of("at 1 s: kill n2"), 1);
+        Entry.Finding finding = search.newFindings().get(0).replayed(part, true, false);
+
+        String summary =
+                new BugReport(new LocatedFinding(finding, out), search.starts().get(0)).markdown();
+
+        assertTrue(summary.contains("faults   2 in the scenario; these were nearest"), summary);
+    }
+
+    @Test
     void aSummaryNamesTheStoresVersionAndCommandButNoSecret(@TempDir Path out) throws Exception {
         SearchRecord search = search(out, "", List.of(crash("crashed/nil")), "kill");
         LocatedFinding finding = search.findings().get(0);
