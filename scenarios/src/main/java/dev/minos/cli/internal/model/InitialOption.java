@@ -1,14 +1,13 @@
 package dev.minos.cli.internal.model;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.history.EdnText;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Values;
+import dev.minos.history.internal.format.Json;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param isJson false if {@code value} is the option's text, taken as it is
  */
 public record InitialOption(@Nullable Object value, boolean isJson) {
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final Pattern COLLECTION = Pattern.compile("\\s*(#?\\{|\\[).*", Pattern.DOTALL);
     private static final Pattern PLAIN = Pattern.compile("[\\w.:+-]+");
     private static final int NAMES_SHOWN = 5;
@@ -41,8 +38,8 @@ public record InitialOption(@Nullable Object value, boolean isJson) {
 
     public static InitialOption parse(String text) {
         try {
-            return new InitialOption(MAPPER.readValue(text, Object.class), true);
-        } catch (JsonProcessingException e) {
+            return new InitialOption(Json.parse(text), true);
+        } catch (IllegalArgumentException e) {
             return new InitialOption(text, false);
         }
     }
@@ -213,7 +210,7 @@ public record InitialOption(@Nullable Object value, boolean isJson) {
             return text.toString();
         }
         return value instanceof String || value instanceof EdnText
-                ? MAPPER.getNodeFactory().textNode(value.toString()).toString()
+                ? "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value.toString())) + "\""
                 : String.valueOf(value);
     }
 }
