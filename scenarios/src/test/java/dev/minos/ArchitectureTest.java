@@ -69,10 +69,8 @@ final class ArchitectureTest {
             "checker.internal.text.Excerpts",
             "checker.internal.explain.OperationPicture",
             "checker.internal.explain.CitedSteps",
-            // The trials of hints need no counterexample.
-            "checker.internal.dispatch.RegisterCheck",
-            // Hints read the steps of a transaction as its model does.
-            "checker.internal.model.MultiRegisterModel",
+            // The model of the check command, and its hints.
+            "checker.internal.interpret",
             // The command and the JUnit recorder treat a user's model differently, and name what a built-in one
             // ignores.
             "checker.internal.model.ConfiguredModel",
@@ -336,19 +334,6 @@ final class ArchitectureTest {
         noneOf("dev.minos.history..")
                 .dependOnClassesThat()
                 .resideInAPackage("dev.minos.checker..")
-                .check(CLASSES);
-    }
-
-    /** Public for the checker's own sub-packages, as Java has no other word for it. */
-    @Test
-    void theInsideOfTheCheckerIsItsOwn() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("dev.minos.checker..")
-                .should()
-                .dependOnClassesThat()
-                .haveNameMatching(
-                        "dev\\.minos\\.checker\\.(KeyHistory|KeyHistories|Intervals|Budget|Finding|KeyDecision|Workers)(\\$.*)?")
                 .check(CLASSES);
     }
 

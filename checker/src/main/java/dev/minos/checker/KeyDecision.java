@@ -1,6 +1,9 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.budget.Budget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 
 /**
  * Decides one key in normal form with the cheapest engine that applies; for callers that build their own normal forms.

@@ -1,6 +1,9 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.dispatch.KeyHistories;
 import dev.minos.checker.internal.knossos.Knossos;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.time.Duration;

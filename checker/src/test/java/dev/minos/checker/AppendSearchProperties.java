@@ -3,12 +3,13 @@ package dev.minos.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ModelSearch;
 import dev.minos.checker.internal.monitor.NearMisses;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.util.ArrayList;

@@ -9,6 +9,8 @@ import dev.minos.checker.internal.dispatch.KeyDecider;
 import dev.minos.checker.internal.minimize.AllOldWrites;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.search.BruteForce;
 import java.util.Random;
 import net.jqwik.api.EdgeCasesMode;

@@ -3,11 +3,14 @@ package dev.minos.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Generators.Draft;
-import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.OrderCheck;
 import dev.minos.checker.internal.search.AllEngines;

@@ -1,16 +1,16 @@
 package dev.minos.checker;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.budget.Budget;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.dispatch.KeyHistories;
 import dev.minos.checker.internal.dispatch.PartCheck;
 import dev.minos.checker.internal.dispatch.Verdicts;
 import dev.minos.checker.internal.explain.Explanation;
@@ -18,6 +18,11 @@ import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelMinimizer;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.search.IndeterminateOps;
 import dev.minos.checker.internal.search.LastUse;
 import dev.minos.checker.internal.search.SearchProblem;

@@ -3,8 +3,12 @@ package dev.minos.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.dispatch.KeyHistories;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.search.BruteForce;
 import dev.minos.checker.internal.search.FrontierSearch;
 import dev.minos.checker.internal.search.GuidedSearch;

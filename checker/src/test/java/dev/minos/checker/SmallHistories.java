@@ -1,11 +1,12 @@
 package dev.minos.checker;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.ANY;
-import static dev.minos.checker.KeyHistory.DIFFERS;
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.ANY;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

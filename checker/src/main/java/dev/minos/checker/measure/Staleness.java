@@ -1,8 +1,8 @@
 package dev.minos.checker.measure;
 
 import dev.minos.checker.FailedCas;
-import dev.minos.checker.KeyHistories;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.dispatch.KeyHistories;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.metric.KeyStaleness;
 import dev.minos.checker.measure.internal.metric.StalenessRows;

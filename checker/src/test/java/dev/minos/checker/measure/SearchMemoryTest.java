@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import dev.minos.checker.FailedCas;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistories;
 import dev.minos.checker.Models;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.dispatch.KeyHistories;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.metric.Measures;
 import dev.minos.checker.measure.internal.metric.SequentialSearch;

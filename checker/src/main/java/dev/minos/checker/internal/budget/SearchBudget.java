@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.budget;
 
-import dev.minos.checker.Finding;
 import dev.minos.checker.Limit;
+import dev.minos.checker.internal.normal.Finding;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -1,15 +1,15 @@
 package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.Engine;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.Limit;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.minimize.Minimizer;
 import dev.minos.checker.internal.minimize.NearbyObservations;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.OrderCheck;
 import dev.minos.checker.internal.order.Overwritten;

@@ -2,8 +2,6 @@ package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Model;
@@ -23,6 +21,8 @@ import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.monitor.Monitors;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

@@ -1,15 +1,14 @@
 package dev.minos.checker.internal.dispatch;
 
 import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Finding;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Limit;
-import dev.minos.checker.Workers;
 import dev.minos.checker.internal.budget.Cutoff;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.history.History;
 import dev.minos.history.Partition;
 import java.time.Duration;

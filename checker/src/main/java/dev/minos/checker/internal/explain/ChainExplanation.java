@@ -1,16 +1,16 @@
 package dev.minos.checker.internal.explain;
 
-import static dev.minos.checker.KeyHistory.DIFFERS;
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package dev.minos.checker.internal.explain;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.DIFFERS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.minimize.Minimizer.Task;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;

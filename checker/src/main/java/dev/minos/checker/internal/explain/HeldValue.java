@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.explain;
 
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import java.util.LinkedHashMap;

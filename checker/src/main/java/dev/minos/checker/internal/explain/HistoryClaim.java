@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.explain;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.minimize.Minimizer.Task;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package dev.minos.checker.internal.explain;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
 import java.util.Arrays;
 import java.util.stream.IntStream;

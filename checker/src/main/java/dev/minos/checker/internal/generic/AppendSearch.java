@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Finding;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ReadPrefixes.Prefix;
 import dev.minos.checker.internal.model.AppendModel;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;

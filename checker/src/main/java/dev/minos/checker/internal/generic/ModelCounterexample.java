@@ -1,11 +1,11 @@
 package dev.minos.checker.internal.generic;
 
 import dev.minos.checker.Counterexample;
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.model.QueueModel;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.ArrayList;

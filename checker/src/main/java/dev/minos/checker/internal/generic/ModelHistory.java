@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.EventRanks;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;

@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.IntStream;

@@ -1,10 +1,10 @@
 package dev.minos.checker.internal.generic;
 
-import dev.minos.checker.Finding;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.search.Configurations;
 import dev.minos.checker.internal.search.IndeterminateCounts;
 import dev.minos.checker.internal.text.Phrases;

@@ -1,10 +1,10 @@
 package dev.minos.checker.internal.knossos;
 
-import static dev.minos.checker.KeyHistory.ANY;
-import static dev.minos.checker.KeyHistory.DIFFERS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.ANY;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.minimize;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.function.Function;

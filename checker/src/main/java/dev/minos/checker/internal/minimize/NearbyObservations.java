@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.minimize;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.minimize;
 
-import static dev.minos.checker.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.RequiredValues;
 import java.util.function.IntPredicate;
 

@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.minimize;
 
-import static dev.minos.checker.KeyHistory.KEEP;
-import static dev.minos.checker.KeyHistory.NEVER;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import java.util.Set;
 

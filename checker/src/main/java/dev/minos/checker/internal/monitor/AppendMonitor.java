@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.generic.ModelHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.split.Splitter;
 import dev.minos.checker.internal.text.Phrases;

@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Finding;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;

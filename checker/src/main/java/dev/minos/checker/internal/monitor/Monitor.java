@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Finding;
 import dev.minos.checker.Model;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.history.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.explain.Explanation;
@@ -18,6 +15,9 @@ import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.model.SetModel;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;

@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.Finding;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.checker.txn.TransactionModel;

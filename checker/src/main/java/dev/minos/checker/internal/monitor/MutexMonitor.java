@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.Finding;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.Responses;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
 

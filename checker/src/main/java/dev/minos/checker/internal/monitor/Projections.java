@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Function;

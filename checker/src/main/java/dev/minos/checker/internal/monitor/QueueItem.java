@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.Finding;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.Drains;
 import dev.minos.checker.internal.model.Responses;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;

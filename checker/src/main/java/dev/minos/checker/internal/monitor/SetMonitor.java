@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.monitor;
 
 import dev.minos.checker.Counterexample.Kind;
-import dev.minos.checker.Finding;
 import dev.minos.checker.internal.invariant.FinalSet;
 import dev.minos.checker.internal.model.SetModel;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.internal.column.Members;

@@ -1,12 +1,12 @@
 package dev.minos.checker.internal.monitor;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.Drains;
 import dev.minos.checker.internal.model.QueueModel;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.order;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 
 /**
  * The check that every "yes" must pass, whichever engine said it: is this order of operations a linearization? Kept

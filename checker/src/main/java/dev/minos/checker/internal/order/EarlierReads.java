@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.order;
 
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
 
 /**

@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.order;
 
-import static dev.minos.checker.KeyHistory.NEVER;
+import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
 import dev.minos.history.History;
 import java.util.Arrays;

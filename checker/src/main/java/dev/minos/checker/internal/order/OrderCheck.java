@@ -1,10 +1,10 @@
 package dev.minos.checker.internal.order;
 
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.order;
 
-import static dev.minos.checker.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.function.IntPredicate;
 
 /** The values that certain operations demand, directly or through uncertain ones that lead there. Linear. */

@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.order;
 
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 
 /** Per value the operations that can set it, in the order of invocation: one array and where each value's part begins. */
 final class WritersByValue {

@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 
 /**

@@ -1,11 +1,11 @@
 package dev.minos.checker.internal.search;
 
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.order.OrderCheck;
 import dev.minos.checker.internal.text.Phrases;

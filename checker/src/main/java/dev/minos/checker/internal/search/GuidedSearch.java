@@ -1,8 +1,8 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.OrderCheck;
 import dev.minos.checker.internal.text.Phrases;
 import java.util.Arrays;

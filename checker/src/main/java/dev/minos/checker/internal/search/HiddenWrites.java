@@ -1,6 +1,6 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.IntList;
 
 /**

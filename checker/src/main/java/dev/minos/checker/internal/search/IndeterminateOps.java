@@ -1,10 +1,10 @@
 package dev.minos.checker.internal.search;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.ANY;
-import static dev.minos.checker.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.ANY;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.order.RequiredValues;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package dev.minos.checker.internal.search;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.ANY;
-import static dev.minos.checker.KeyHistory.DIFFERS;
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
-import static dev.minos.checker.KeyHistory.NEVER;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.ANY;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.FailedCasObservations;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.zones;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

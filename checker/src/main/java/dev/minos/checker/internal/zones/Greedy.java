@@ -6,8 +6,8 @@ import static dev.minos.checker.internal.zones.Items.DELETE;
 import static dev.minos.checker.internal.zones.Items.NONE;
 import static dev.minos.checker.internal.zones.Items.WRITE;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

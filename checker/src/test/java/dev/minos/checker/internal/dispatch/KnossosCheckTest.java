@@ -3,9 +3,9 @@ package dev.minos.checker.internal.dispatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.checker.CheckResult;
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Drafts;
 import dev.minos.checker.Engine;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Generators.Draft;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.search.AllEngines;
 import dev.minos.checker.internal.search.BruteForce;
 import java.util.Random;

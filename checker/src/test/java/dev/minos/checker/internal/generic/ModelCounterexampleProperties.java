@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Counterexample;
-import dev.minos.checker.Finding;
 import dev.minos.checker.Model;
 import dev.minos.checker.ModelProperties;
 import dev.minos.checker.Models;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.ArrayList;

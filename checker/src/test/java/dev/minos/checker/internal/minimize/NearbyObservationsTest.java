@@ -5,8 +5,8 @@ import static dev.minos.checker.Generators.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Drafts;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.search.BruteForce;
 import dev.minos.checker.internal.zones.Zones;
 import java.util.ArrayList;

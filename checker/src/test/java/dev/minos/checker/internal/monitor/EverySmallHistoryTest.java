@@ -2,10 +2,10 @@ package dev.minos.checker.internal.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.internal.monitor.Oracle.Call;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.testing.TakesLong;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.minos.checker.internal.monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.Finding.Answer;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ModelSearch;
+import dev.minos.checker.internal.normal.Finding.Answer;
 import java.util.List;
 import java.util.Random;
 import net.jqwik.api.EdgeCasesMode;

@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Generators;
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.search.BruteForce;
 import java.util.List;
 import java.util.Random;

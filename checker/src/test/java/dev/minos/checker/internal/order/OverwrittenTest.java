@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Drafts;
 import dev.minos.checker.Generators;
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package dev.minos.checker.internal.search;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.checker.internal.order.Overwritten;
 import dev.minos.checker.internal.zones.Exactness;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Drafts;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.SmallHistories;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.Certificate;
 import dev.minos.testing.TakesLong;
 import java.util.ArrayList;

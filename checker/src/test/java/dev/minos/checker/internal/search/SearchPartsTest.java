@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Generators;
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
 import dev.minos.testing.TakesLong;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.internal.interpret.ModelChoice;
 import dev.minos.checker.txn.MalformedTransactionException;
-import dev.minos.cli.internal.model.ModelChoice;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;

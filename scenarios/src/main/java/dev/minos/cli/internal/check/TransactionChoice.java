@@ -2,14 +2,14 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.interpret.InitialOption;
+import dev.minos.checker.internal.interpret.IsolationCheck;
+import dev.minos.checker.internal.interpret.ModelChoice;
+import dev.minos.checker.internal.interpret.Recognition;
 import dev.minos.checker.txn.Bank;
 import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.checker.txn.IsolationResult;
 import dev.minos.checker.txn.TransactionModel;
-import dev.minos.cli.internal.model.InitialOption;
-import dev.minos.cli.internal.model.IsolationCheck;
-import dev.minos.cli.internal.model.ModelChoice;
-import dev.minos.cli.internal.model.Recognition;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import java.time.Duration;

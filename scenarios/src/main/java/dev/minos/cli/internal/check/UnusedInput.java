@@ -1,7 +1,7 @@
 package dev.minos.cli.internal.check;
 
 import dev.minos.checker.Validity;
-import dev.minos.cli.internal.model.IgnoredFailures;
+import dev.minos.checker.internal.interpret.IgnoredFailures;
 import dev.minos.history.Event;
 import dev.minos.history.Format;
 import dev.minos.history.History;

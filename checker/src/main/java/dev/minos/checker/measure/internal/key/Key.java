@@ -1,10 +1,10 @@
 package dev.minos.checker.measure.internal.key;
 
-import static dev.minos.checker.KeyHistory.ANY;
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.NEVER;
+import static dev.minos.checker.internal.normal.KeyHistory.ANY;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.Evidence;
 import dev.minos.history.History;

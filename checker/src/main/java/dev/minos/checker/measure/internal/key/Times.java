@@ -1,8 +1,8 @@
 package dev.minos.checker.measure.internal.key;
 
-import static dev.minos.checker.KeyHistory.NEVER;
+import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
 import org.jspecify.annotations.Nullable;
 

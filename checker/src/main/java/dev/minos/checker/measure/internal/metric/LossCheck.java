@@ -1,10 +1,10 @@
 package dev.minos.checker.measure.internal.metric;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.KEEP;
-import static dev.minos.checker.KeyHistory.NEVER;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.ByTime;
 import dev.minos.checker.measure.Evidence;
 import dev.minos.checker.measure.Losses;

@@ -1,14 +1,14 @@
 package dev.minos.checker.measure.internal.metric;
 
 import dev.minos.checker.CheckOptions;
-import dev.minos.checker.Finding;
-import dev.minos.checker.Finding.Answer;
-import dev.minos.checker.KeyHistories;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.KeyResult;
-import dev.minos.checker.Workers;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.dispatch.KeyHistories;
+import dev.minos.checker.internal.dispatch.Workers;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.measure.Losses;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.measure.ReadStaleness;

@@ -1,11 +1,11 @@
 package dev.minos.checker.measure.internal.metric;
 
-import dev.minos.checker.Finding;
-import dev.minos.checker.Intervals;
-import dev.minos.checker.Intervals.Update;
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider;
+import dev.minos.checker.internal.normal.Finding;
+import dev.minos.checker.internal.normal.Intervals;
+import dev.minos.checker.internal.normal.Intervals.Update;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.internal.key.Clusters;
 import dev.minos.checker.measure.internal.key.Key;

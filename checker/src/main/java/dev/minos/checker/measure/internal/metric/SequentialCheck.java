@@ -1,10 +1,10 @@
 package dev.minos.checker.measure.internal.metric;
 
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.KeyHistory;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.ValueBlocks;

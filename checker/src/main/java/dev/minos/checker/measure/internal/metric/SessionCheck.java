@@ -1,8 +1,8 @@
 package dev.minos.checker.measure.internal.metric;
 
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.KeyHistory;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.VersionClaims;

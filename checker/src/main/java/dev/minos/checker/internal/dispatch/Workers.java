@@ -1,4 +1,4 @@
-package dev.minos.checker;
+package dev.minos.checker.internal.dispatch;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;

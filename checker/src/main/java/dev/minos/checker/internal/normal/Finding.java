@@ -1,5 +1,6 @@
-package dev.minos.checker;
+package dev.minos.checker.internal.normal;
 
+import dev.minos.checker.Limit;
 import org.jspecify.annotations.Nullable;
 
 /**

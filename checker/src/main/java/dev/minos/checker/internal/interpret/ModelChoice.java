@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.model;
+package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;

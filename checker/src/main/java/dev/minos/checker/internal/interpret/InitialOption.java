@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.model;
+package dev.minos.checker.internal.interpret;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.minos.checker.Model;

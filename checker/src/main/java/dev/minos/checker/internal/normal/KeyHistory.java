@@ -1,4 +1,4 @@
-package dev.minos.checker;
+package dev.minos.checker.internal.normal;
 
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-package dev.minos.cli.internal.model;
+package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Engine;

@@ -1,11 +1,11 @@
-package dev.minos.checker;
+package dev.minos.checker.internal.budget;
 
-import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.normal.Finding;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** The time, memory and steps that {@link KeyDecision} may spend on one key. One thread. */
+/** The time, memory and steps that {@code KeyDecision} may spend on one key. One thread. */
 public final class Budget {
     /** A limit was hit. */
     public static final class Exceeded extends RuntimeException {
@@ -73,7 +73,7 @@ public final class Budget {
         }
     }
 
-    Finding spendOn(Function<SearchBudget, Finding> search) {
+    public Finding spendOn(Function<SearchBudget, Finding> search) {
         try {
             return search.apply(budget);
         } catch (SearchBudget.Exceeded spent) {

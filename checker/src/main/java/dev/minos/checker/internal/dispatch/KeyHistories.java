@@ -1,14 +1,17 @@
-package dev.minos.checker;
+package dev.minos.checker.internal.dispatch;
 
-import static dev.minos.checker.KeyHistory.ABSENT;
-import static dev.minos.checker.KeyHistory.ANY;
-import static dev.minos.checker.KeyHistory.DIFFERS;
-import static dev.minos.checker.KeyHistory.EQUALS;
-import static dev.minos.checker.KeyHistory.KEEP;
+import static dev.minos.checker.internal.normal.KeyHistory.ABSENT;
+import static dev.minos.checker.internal.normal.KeyHistory.ANY;
+import static dev.minos.checker.internal.normal.KeyHistory.DIFFERS;
+import static dev.minos.checker.internal.normal.KeyHistory.EQUALS;
+import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
-import dev.minos.checker.internal.dispatch.PartCheck;
+import dev.minos.checker.FailedCas;
+import dev.minos.checker.Model;
+import dev.minos.checker.NilRead;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.InitialValues;
+import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.EventRanks;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

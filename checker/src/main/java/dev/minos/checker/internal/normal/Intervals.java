@@ -1,5 +1,6 @@
-package dev.minos.checker;
+package dev.minos.checker.internal.normal;
 
+import dev.minos.checker.internal.dispatch.KeyHistories;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class Intervals {
         }
 
         /** Setting the value that the guard requires is the same as keeping it. */
-        int normalEffect() {
+        public int normalEffect() {
             return guard == KeyHistory.EQUALS && guarded == effect ? KeyHistory.KEEP : effect;
         }
 
