@@ -5,10 +5,10 @@ import dev.minos.system.Guarantee;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of {@link WorkloadKind#check}.
+ * The parameters of a {@link WorkloadDefinition.Checker}.
  *
- * @param mode a read mode of the system, or one of the workload's {@link WorkloadKind#promises}
- * @param level the one of {@link WorkloadKind#levels} that the scenario's {@code expect} names for the mode; null if it
+ * @param mode a read mode of the system, or one of the workload's {@linkplain WorkloadDefinition#guarantee guarantees}
+ * @param level the one of {@link WorkloadDefinition#levels} that the scenario's {@code expect} names for the mode; null if it
  *     names none
  * @param claimed what the system claims for the mode; {@code NONE} for a promise
  * @param keys the scenario's number of keys; 0 if it is not known

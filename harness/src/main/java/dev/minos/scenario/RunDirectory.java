@@ -37,13 +37,6 @@ public record RunDirectory(Path path) {
         }
     }
 
-    /** The run of one scenario inside the directory of its suite. */
-    public RunDirectory inside(String scenario) throws IOException {
-        Path inner = path.resolve(scenario);
-        Files.createDirectory(inner);
-        return new RunDirectory(inner);
-    }
-
     public Path history() {
         return path.resolve("history.jsonl");
     }

@@ -40,26 +40,14 @@ public record Step(
         faults = List.copyOf(faults);
     }
 
-    public Step(
-            Duration before,
-            List<String> faults,
-            Duration hold,
-            @Nullable Drawn drawn,
-            @Nullable Until until,
-            @Nullable Trigger on) {
-        this(before, faults, hold, drawn, until, on, List.of());
-    }
-
-    public Step(Duration before, List<String> faults, Duration hold, @Nullable Drawn drawn, @Nullable Until until) {
-        this(before, faults, hold, drawn, until, null);
-    }
-
-    public Step(Duration before, List<String> faults, Duration hold, @Nullable Drawn drawn) {
-        this(before, faults, hold, drawn, null);
-    }
-
+    /** A step of a fixed length. */
     public Step(Duration before, List<String> faults, Duration hold) {
         this(before, faults, hold, null);
+    }
+
+    /** A step without a pattern, a trigger or conditions. */
+    public Step(Duration before, List<String> faults, Duration hold, @Nullable Until until) {
+        this(before, faults, hold, null, until, null, List.of());
     }
 
     /** A schedule pattern and its rhythm; the run's seed determines the rest. */

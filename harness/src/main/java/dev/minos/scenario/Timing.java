@@ -40,20 +40,9 @@ public record Timing(
         }
     }
 
-    /** Without a writeback. */
-    public Timing(
-            Duration warmUp,
-            Duration time,
-            Duration quiet,
-            Duration recoverWithin,
-            boolean endless,
-            boolean statesRecovery) {
-        this(warmUp, time, quiet, recoverWithin, endless, statesRecovery, false);
-    }
-
     /** A time to recover counts as stated if it is not the default. */
     public Timing(Duration warmUp, Duration time, Duration quiet, Duration recoverWithin, boolean endless) {
-        this(warmUp, time, quiet, recoverWithin, endless, !recoverWithin.equals(RECOVER_WITHIN));
+        this(warmUp, time, quiet, recoverWithin, endless, !recoverWithin.equals(RECOVER_WITHIN), false);
     }
 
     /** The timing of a finite run, with the default time to recover. */

@@ -1,6 +1,5 @@
 package dev.minos.scenario;
 
-import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Transaction;
 import java.time.Duration;
@@ -52,25 +51,9 @@ public record Workload(
         maxStaleness = Collections.unmodifiableMap(new TreeMap<>(maxStaleness));
     }
 
-    /** A workload that requires no staleness bound of its own. */
-    public Workload(
-            WorkloadKind kind,
-            int keys,
-            Duration timeout,
-            List<ClientGroup> groups,
-            Map<String, String> levels,
-            List<ReadMode> systemModes) {
-        this(kind, keys, timeout, groups, levels, systemModes, Map.of());
-    }
-
     /** A workload without levels, for a system with the standard read modes. */
     public Workload(WorkloadKind kind, int keys, Duration timeout, List<ClientGroup> groups) {
-        this(kind, keys, timeout, groups, Map.of(), ReadMode.STANDARD);
-    }
-
-    /** A workload of registers. */
-    public Workload(int keys, Duration timeout, List<ClientGroup> groups) {
-        this(RegisterWorkload.KIND, keys, timeout, groups);
+        this(kind, keys, timeout, groups, Map.of(), ReadMode.STANDARD, Map.of());
     }
 
     public int clients() {
@@ -149,8 +132,8 @@ public record Workload(
         if (kind.modalOperations().equals(Set.of(Transaction.F))) {
             return mode + " transactions";
         }
-        boolean onlyReads = operations().stream()
-                .noneMatch(operation -> mode.equals(operation.mode()) && operation.verb() != OperationKind.Verb.READ);
+        boolean onlyReads =
+                operations().stream().noneMatch(operation -> mode.equals(operation.mode()) && !operation.isRead());
         return mode + (onlyReads ? " reads" : " operations");
     }
 

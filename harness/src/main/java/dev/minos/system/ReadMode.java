@@ -35,6 +35,10 @@ public record ReadMode(
             new ReadMode("default", Guarantee.NONE, Role.LEADER_LOCAL),
             new ReadMode("stale", Guarantee.NONE, Role.NODE_LOCAL));
 
+    /** The names of the {@link #STANDARD} modes, strongest first. */
+    public static final List<String> STANDARD_NAMES =
+            STANDARD.stream().map(ReadMode::name).toList();
+
     /** What a mode is to a scenario. If several modes have a role, a scenario means the first. */
     public enum Role {
         /** The most consistent read. A cluster that can serve must serve it. */

@@ -30,27 +30,6 @@ public record Reply(
 
     private static final String UNSUPPORTED = "unsupported request: ";
 
-    public Reply(
-            Outcome outcome,
-            @Nullable String value,
-            long version,
-            @Nullable String error,
-            @Nullable Actual refusal,
-            @Nullable String node,
-            @Nullable Page page) {
-        this(outcome, value, version, error, refusal, node, page, null);
-    }
-
-    public Reply(
-            Outcome outcome,
-            @Nullable String value,
-            long version,
-            @Nullable String error,
-            @Nullable Actual refusal,
-            @Nullable String node) {
-        this(outcome, value, version, error, refusal, node, null);
-    }
-
     /**
      * Keys in the order in which they came.
      *
@@ -69,12 +48,12 @@ public record Reply(
     public record Actual(@Nullable String value) {}
 
     public static Reply ok(@Nullable String value, long version, @Nullable String node) {
-        return new Reply(Outcome.OK, value, version, null, null, node);
+        return new Reply(Outcome.OK, value, version, null, null, node, null, null);
     }
 
     /** @param index the log index that the page reflects; -1 without one */
     public static Reply page(Page page, long index, @Nullable String node) {
-        return new Reply(Outcome.OK, null, index, null, null, node, page);
+        return new Reply(Outcome.OK, null, index, null, null, node, page, null);
     }
 
     /** A success with a structured result. A history can hold it if it is a JSON value, such as a list or a map. */
@@ -91,16 +70,16 @@ public record Reply(
 
     /** Definitely failed: it had no effect. */
     public static Reply fail(String error, @Nullable String node) {
-        return new Reply(Outcome.FAIL, null, -1, error, null, node);
+        return new Reply(Outcome.FAIL, null, -1, error, null, node, null, null);
     }
 
     /** Indeterminate: it may have taken effect, or may still. */
     public static Reply info(String error, @Nullable String node) {
-        return new Reply(Outcome.INFO, null, -1, error, null, node);
+        return new Reply(Outcome.INFO, null, -1, error, null, node, null, null);
     }
 
     public static Reply mismatch(@Nullable Actual actual, long version, @Nullable String node) {
-        return new Reply(Outcome.FAIL, null, version, MISMATCH, actual, node);
+        return new Reply(Outcome.FAIL, null, version, MISMATCH, actual, node, null, null);
     }
 
     /** What was returned: {@link #data} if there is any, otherwise {@link #value}. */

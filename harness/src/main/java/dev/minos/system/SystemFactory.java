@@ -11,51 +11,22 @@ import java.util.Set;
  * {@code minos run --system CLASS} and found on the class path ({@code MINOS_CLASSPATH}).
  */
 public interface SystemFactory {
-    /** The names of {@link ReadMode#STANDARD}, strongest first. */
-    List<String> READ_MODES = ReadMode.STANDARD.stream().map(ReadMode::name).toList();
-
     /** The node option that names the program or build that nodes restart as; {@code --upgrade-to} sets it. */
     String UPGRADE_OPTION = "upgrade-to";
 
-    /** The store's read modes under its own names, strongest first. Default: the modes that {@link #modes} names. */
+    /** The store's read modes under its own names, strongest first. Minos refuses a class that declares none. */
     default List<ReadMode> readModes() {
-        return isLikeMinos() ? ReadMode.STANDARD : ReadMode.ofNames(modes());
+        return List.of();
     }
 
-    /** @deprecated Override {@link #readModes} and {@link #capabilities}. This names some of {@link #READ_MODES}. */
-    @Deprecated(since = "0.3.0")
-    default Set<String> modes() {
-        return Set.of();
-    }
-
-    /**
-     * What the store supports beyond reads and writes. Default: nothing; but for a class that names its {@link #modes},
-     * cas, delete and every Raft-aware fault.
-     */
+    /** What the store supports beyond reads and writes. Default: nothing. */
     default Set<Capability> capabilities() {
-        if (isLikeMinos()) {
-            return Capability.STANDARD;
-        }
-        return modes().isEmpty()
-                ? Set.of()
-                : Set.of(
-                        Capability.CAS,
-                        Capability.DELETE,
-                        Capability.LEADER,
-                        Capability.MEMBERSHIP,
-                        Capability.RAFT_CONTROL,
-                        Capability.FAILPOINTS);
+        return Set.of();
     }
 
     /** The node options of scenarios that it supports. */
     default Set<String> options() {
         return Set.of();
-    }
-
-    /** @deprecated Declare {@link ReadMode#STANDARD} and {@link Capability#STANDARD}, which true stands for. */
-    @Deprecated(since = "0.3.0")
-    default boolean isLikeMinos() {
-        return false;
     }
 
     /**

@@ -181,12 +181,6 @@ public final class Wiring {
         return between(from, to, ports.client());
     }
 
-    /** @deprecated Use {@link #addresses} with a peer port. This uses the first one. */
-    @Deprecated(since = "0.3.0")
-    public Map<String, InetSocketAddress> raft() {
-        return addresses(ports.peer());
-    }
-
     /** {@link #address} of the first peer port. */
     public InetSocketAddress raftOf(String node) {
         return address(node, ports.peer());

@@ -33,8 +33,7 @@ final class NodeStatesTest {
                 scan -> Reply.page(new Reply.Page(List.of(ITEM), false), 1, null),
                 scan -> Reply.page(new Reply.Page(third, false), 1, null));
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
-            ClientGroup group =
-                    new ClientGroup(1, 0, java.util.Map.of(new OperationKind(OperationKind.Verb.WRITE, null), 1));
+            ClientGroup group = new ClientGroup(1, 0, java.util.Map.of(new OperationKind("write", null), 1));
             Workload workload = new Workload(RegisterWorkload.KIND, 1, Duration.ofSeconds(1), List.of(group));
             return String.join(
                     "",

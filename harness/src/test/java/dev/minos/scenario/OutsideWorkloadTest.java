@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +19,7 @@ import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.output.JUnitXml;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
@@ -39,7 +41,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,12 +48,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A workload from another class path entry, from its scenario file to its verdict, and what can be wrong with it. {@link
- * Pairs} implements {@link WorkloadKind} itself, as jars for release 0.2.0 do.
- */
+/** A workload from another class path entry, from its scenario file to its verdict, and what can be wrong with it. */
 public final class OutsideWorkloadTest {
     private static final String SCENARIO = """
             name: outside
@@ -89,44 +86,20 @@ public final class OutsideWorkloadTest {
     }
 
     /** Its only operation has a mode and writes, like a transaction. */
-    public record Pairs(String flaw) implements WorkloadKind {
+    public record Pairs(String flaw) implements WorkloadProvider {
         public Pairs() {
             this("none");
         }
 
         @Override
-        public String word() {
-            return "pairs";
-        }
-
-        @Override
-        public Set<String> operations() {
-            return Set.of();
-        }
-
-        @Override
-        public Set<String> modalOperations() {
-            return Set.of("swap-pair");
-        }
-
-        @Override
-        public boolean writes(String operation) {
-            return true;
-        }
-
-        @Override
-        public Set<String> levels() {
-            return Set.of("serializable");
-        }
-
-        @Override
-        public Map<String, String> settings() {
-            return Map.of("flaw", flaw);
-        }
-
-        @Override
-        public WorkloadKind with(YamlMap workload) {
-            return new Pairs(workload.text("flaw")).failAt("settings");
+        public WorkloadDefinition define(YamlMap settings) {
+            Pairs pairs = new Pairs(settings.has("flaw") ? settings.text("flaw") : flaw).failAt("settings");
+            return new WorkloadDefinition("pairs", "")
+                    .generator(List.of("MODE-swap-pair"), List.of())
+                    .clients(pairs::clients)
+                    .checker("are valid", pairs::check)
+                    .levels(Set.of("serializable"))
+                    .setting("flaw", pairs.flaw());
         }
 
         private Pairs failAt(String place) {
@@ -136,8 +109,7 @@ public final class OutsideWorkloadTest {
             return this;
         }
 
-        @Override
-        public WorkloadClients clients(WorkloadRun run) {
+        private WorkloadClients clients(WorkloadRun run) {
             return new WorkloadClients() {
                 @Override
                 public void setUp(ClientSession session) {
@@ -171,8 +143,7 @@ public final class OutsideWorkloadTest {
                     });
         }
 
-        @Override
-        public CheckResult check(History history, CheckContext context) {
+        private CheckResult check(History history, CheckContext context) {
             return switch (failAt("checker").flaw()) {
                 case "idle" -> CheckResult.of(0, List.of());
                 case "cycle" -> CheckResult.of(history.size(), Collections.nCopies(12, cycle(history)));
@@ -198,20 +169,6 @@ public final class OutsideWorkloadTest {
         }
     }
 
-    /** The same workload as a definition. */
-    public static final class DefinedPairs implements WorkloadProvider {
-        @Override
-        public WorkloadDefinition define(YamlMap settings) {
-            Pairs pairs = new Pairs(settings.has("flaw") ? settings.text("flaw") : "none").failAt("settings");
-            return new WorkloadDefinition("pairs", "")
-                    .generator(List.of("MODE-swap-pair"), List.of())
-                    .clients(pairs::clients)
-                    .checker(pairs.claim("any"), pairs::check)
-                    .levels(pairs.levels())
-                    .setting("flaw", pairs.flaw());
-        }
-    }
-
     public static final class Unchecked implements WorkloadProvider {
         @Override
         public WorkloadDefinition define(YamlMap settings) {
@@ -221,45 +178,11 @@ public final class OutsideWorkloadTest {
         }
     }
 
-    /** Overrides the deprecated methods, which still decide the defaults of their replacements. */
-    @SuppressWarnings("deprecation")
-    public static final class WithVerbs extends Twin {
-        @Override
-        public Set<String> operations() {
-            return Set.of("add");
-        }
-
-        @Override
-        public boolean reads() {
-            return false;
-        }
-
-        @Override
-        public String mistake(Set<OperationKind.Verb> verbs) {
-            return "Not " + verbs + ".";
-        }
-    }
-
     /** Another workload of the same name. */
-    public static class Twin implements WorkloadKind {
+    public static class Twin implements WorkloadProvider {
         @Override
-        public String word() {
-            return "pairs";
-        }
-
-        @Override
-        public Set<String> operations() {
-            return Set.of();
-        }
-
-        @Override
-        public WorkloadClients clients(WorkloadRun run) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CheckResult check(History history, CheckContext context) {
-            throw new UnsupportedOperationException();
+        public WorkloadDefinition define(YamlMap settings) {
+            return new Pairs().define(settings);
         }
     }
 
@@ -271,8 +194,8 @@ public final class OutsideWorkloadTest {
 
     public static final class BadlyNamed extends Twin {
         @Override
-        public Set<String> operations() {
-            return Set.of("Do It");
+        public WorkloadDefinition define(YamlMap settings) {
+            return super.define(settings).generator(List.of("Do It"), List.of("MODE-read"));
         }
     }
 
@@ -355,7 +278,8 @@ public final class OutsideWorkloadTest {
                 xml);
         RunDirectory run = new RunDirectory(result.directory());
         Scenario recorded = ScenarioFile.readRecorded(run.scenario());
-        assertEquals(new Pairs("cycle"), recorded.workload().kind());
+        assertEquals(WorkloadKind.of(new Pairs("cycle")), recorded.workload().kind());
+        assertNotEquals(WorkloadKind.of(new Pairs()), recorded.workload().kind());
         assertEquals(new SoughtFailure(Set.of("repeatable-read")), SoughtFailure.of(run, recorded));
     }
 
@@ -409,51 +333,17 @@ public final class OutsideWorkloadTest {
         assertMistake(SCENARIO, "no licence");
         assertEquals(
                 List.of("registers", "counter", "set", "lock", "watch", "pages", "list-append", "rw-register", "bank"),
-                WorkloadKind.all().stream().map(WorkloadKind::word).toList());
+                WorkloadKinds.load().usable().stream().map(WorkloadKind::word).toList());
         provide();
         assertMistake(SCENARIO, "needs that jar on the class path (MINOS_CLASSPATH)");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"none", "cycle", "empty", "idle"})
-    void aDefinitionAndAnImplementationOfTheOldInterfaceGiveTheSameVerdict(String flaw) throws Exception {
-        RunResult old = run(SCENARIO.replace("none", flaw));
-        provide();
-        provide(WorkloadProvider.class, DefinedPairs.class.getName());
-        RunResult defined = run(SCENARIO.replace("none", flaw));
-
-        WorkloadKind kind = defined.scenario().workload().kind();
-        assertEquals(new Pairs(flaw), old.scenario().workload().kind());
-        assertEquals(Map.of("flaw", flaw), kind.settings());
-        assertEquals(flaw.equals("none"), kind.equals(WorkloadKind.named("pairs")));
-        assertEquals(
-                kind,
-                ScenarioFile.readRecorded(new RunDirectory(defined.directory()).scenario())
-                        .workload()
-                        .kind());
-        assertEquals(old.conclusion(), defined.conclusion());
-        assertEquals(old.sentence(), defined.sentence());
-        assertEquals(old.modes().get(0).details(), defined.modes().get(0).details());
-    }
-
     @Test
     void aDefinitionThatCannotBeUsedIsReportedWithItsProvider() throws IOException {
-        provide(WorkloadProvider.class, DefinedPairs.class.getName());
-        assertMistake(SCENARIO, "named 'pairs': " + DefinedPairs.class.getName() + " and " + Pairs.class.getName());
-        provide();
-        assertMistake(SCENARIO.replace("none", "settings"), "Reading its settings, the workload 'pairs' threw");
-        provide(WorkloadProvider.class, Unchecked.class.getName(), "example.Missing");
+        provide(Unchecked.class.getName(), "example.Missing");
         assertMistake(SCENARIO, Unchecked.class.getName() + " threw");
         assertMistake(SCENARIO, "the workload 'pairs' needs a checker");
         assertMistake(SCENARIO, "did not load: Provider example.Missing not found");
-    }
-
-    @Test
-    void overridesOfDeprecatedMethodsStillTakeEffect() throws IOException {
-        provide(WithVerbs.class.getName());
-        WorkloadKind kind = Objects.requireNonNull(WorkloadKind.named("pairs"));
-        assertEquals(Set.of(), kind.modalOperations());
-        assertEquals("Not [ADD].", kind.conflict(Set.of(OperationKind.of("add"))));
     }
 
     private static void assertMistake(String scenario, String words) {
@@ -463,13 +353,9 @@ public final class OutsideWorkloadTest {
     }
 
     private void provide(String... classes) throws IOException {
-        provide(WorkloadKind.class, classes);
-    }
-
-    private void provide(Class<?> service, String... classes) throws IOException {
         Path jar = directory.resolve("jar");
         Path services = Files.createDirectories(jar.resolve("META-INF/services"));
-        Files.write(services.resolve(service.getName()), List.of(classes));
+        Files.write(services.resolve(WorkloadProvider.class.getName()), List.of(classes));
         Thread.currentThread()
                 .setContextClassLoader(new URLClassLoader(new URL[] {jar.toUri().toURL()}, original));
     }

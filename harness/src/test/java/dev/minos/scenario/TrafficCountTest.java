@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.Traffic;
 import dev.minos.scenario.internal.verdict.TrafficCount;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class TrafficCountTest {
     private static final Workload WORKLOAD = new Workload(
+            RegisterWorkload.KIND,
             1,
             Duration.ofSeconds(1),
             List.of(new ClientGroup(1, 0, Map.of(kind("write"), 1, kind("consistent-read"), 1))));

@@ -15,10 +15,10 @@ import dev.minos.scenario.internal.rule.FinishedRuns;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Traffic;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the testbed concludes, case by case. The matrix of README.md rests on it. */
@@ -394,19 +394,12 @@ final class VerdictsTest {
 
     private static Scenario scenario(Expectation expectation) {
         OperationKind read = Operations.kind("consistent-read");
-        return new Scenario(
-                "s",
-                "A scenario.",
-                3,
-                new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, Map.of(read, 1)))),
-                new Timing(Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO),
-                List.of(new Step(Duration.ZERO, List.of("isolate n1"), Duration.ofSeconds(1))),
-                Plan.of(),
-                null,
-                Set.of(),
-                Map.of("consistent", expectation),
-                Map.of(),
-                List.of(),
-                null);
+        Workload workload = new Workload(
+                RegisterWorkload.KIND, 1, Duration.ofSeconds(1), List.of(new ClientGroup(1, 0, Map.of(read, 1))));
+        Timing timing = new Timing(Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO);
+        return ScenarioBuilder.of("s", "A scenario.", 3, workload, timing, draft -> {
+            draft.schedule = List.of(new Step(Duration.ZERO, List.of("isolate n1"), Duration.ofSeconds(1)));
+            draft.expectations = Map.of("consistent", expectation);
+        });
     }
 }

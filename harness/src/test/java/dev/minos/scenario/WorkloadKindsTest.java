@@ -26,7 +26,9 @@ import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.workload.LockWorkload;
 import dev.minos.scenario.internal.workload.SetWorkload;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.scenario.promise.WatchPromise;
+import dev.minos.system.Guarantee;
 import dev.minos.testing.TakesLong;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -241,9 +243,9 @@ final class WorkloadKindsTest {
         return wrong;
     }
 
-    @SuppressWarnings("deprecation")
     private static Verdict judge(Workload workload, History history, String mode) {
-        return workload.kind().judge(history, mode, CheckOptions.defaults());
+        CheckContext context = new CheckContext(mode, null, Guarantee.NONE, 0, CheckOptions.defaults());
+        return Objects.requireNonNull(workload.kind().check(history, context).verdict());
     }
 
     private static String sentence(Verdict verdict) {
@@ -263,7 +265,7 @@ final class WorkloadKindsTest {
         };
         WorkloadKind kind = word.equals("lock")
                 ? WorkloadKind.of(new LockWorkload()).with(YamlMap.parse("lock", "ttl: 60ms"))
-                : Objects.requireNonNull(WorkloadKind.named(word));
+                : WorkloadKinds.load().require(word);
         int keys = word.equals("pages") ? 25 : word.equals("lock") ? 1 : 3;
         return new Workload(kind, keys, Duration.ofSeconds(1), groups);
     }

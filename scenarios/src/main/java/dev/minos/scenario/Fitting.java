@@ -49,9 +49,6 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
     /** Node options without which a scenario would test something else. */
     private static final Set<String> POINTS = Set.of("groups", "listeners", "spares");
 
-    private static final Set<Capability> OBEDIENCE =
-            Set.of(Capability.LEADER, Capability.MEMBERSHIP, Capability.RAFT_CONTROL, Capability.FAILPOINTS);
-
     public Fitting {
         readModes = List.copyOf(readModes);
         capabilities = Set.copyOf(capabilities);
@@ -66,42 +63,9 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
         this(readModes, capabilities, options, 0);
     }
 
-    /** @deprecated Use {@link #Fitting(List, Set, Set)}, which takes any read modes and capabilities. */
-    @Deprecated(since = "0.3.0")
-    public Fitting(Set<String> modes, boolean deletes, boolean compares, Set<String> options, Raft raft) {
-        this(ReadMode.ofNames(modes), capabilities(deletes, compares, raft), options);
-    }
-
     /** For what a class declares. */
     public Fitting(SystemFactory factory) {
         this(factory.readModes(), factory.capabilities(), factory.options());
-    }
-
-    private static Set<Capability> capabilities(boolean deletes, boolean compares, Raft raft) {
-        Set<Capability> capabilities = new HashSet<>(
-                switch (raft) {
-                    case HIDDEN -> Set.<Capability>of();
-                    case LEADER_TOLD -> Set.of(Capability.LEADER);
-                    case OBEYED -> OBEDIENCE;
-                });
-        if (deletes) {
-            capabilities.add(Capability.DELETE);
-        }
-        if (compares) {
-            capabilities.add(Capability.CAS);
-        }
-        return capabilities;
-    }
-
-    /** @deprecated Use {@link Capability#LEADER} and the other capabilities that faults need. */
-    @Deprecated(since = "0.3.0")
-    public enum Raft {
-        /** They do not even report the leader. */
-        HIDDEN,
-        /** They report the leader. */
-        LEADER_TOLD,
-        /** They also accept leadership transfers, membership changes and faults of single messages. */
-        OBEYED
     }
 
     /** The adapted scenario, and a few words on each part that was left out. */
@@ -123,27 +87,6 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
     /** The names of the read modes. */
     public Set<String> modes() {
         return readModes.stream().map(ReadMode::name).collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** @deprecated Look for {@link Capability#DELETE} in {@link #capabilities}. */
-    @Deprecated(since = "0.3.0")
-    public boolean deletes() {
-        return capabilities.contains(Capability.DELETE);
-    }
-
-    /** @deprecated Look for {@link Capability#CAS} in {@link #capabilities}. */
-    @Deprecated(since = "0.3.0")
-    public boolean compares() {
-        return capabilities.contains(Capability.CAS);
-    }
-
-    /** @deprecated Use {@link #capabilities}, of which this is a summary. */
-    @Deprecated(since = "0.3.0")
-    public Raft raft() {
-        if (capabilities.containsAll(OBEDIENCE)) {
-            return Raft.OBEYED;
-        }
-        return capabilities.contains(Capability.LEADER) ? Raft.LEADER_TOLD : Raft.HIDDEN;
     }
 
     /** @throws UnfitException when nothing worth running is left */
@@ -188,7 +131,7 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
                     + "' in the nodes' logs, which only Minos' own nodes write; copy the scenario and"
                     + " change 'evidence'");
         }
-        boolean isBuiltIn = Swarm.hasDrawn(scenario)
+        boolean isBuiltIn = isDrawn(scenario)
                 || (builtIn != null
                         && builtIn.expectations().equals(ModeMapping.standardExpectations(scenario))
                         && builtIn.workload().levels().equals(ModeMapping.standardLevels(scenario)));
@@ -218,6 +161,12 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
             fitted = Data.withValueSize(fitted, size.least(), limit);
         }
         return new Fitted(fitted, List.copyOf(leftOut));
+    }
+
+    /** The read modes of a generated scenario stand for roles, as those of built-in scenarios do. */
+    private static boolean isDrawn(Scenario scenario) {
+        return scenario.generated()
+                && ReadMode.STANDARD_NAMES.containsAll(scenario.workload().readModes());
     }
 
     private boolean hasMinosNodes() {
@@ -289,7 +238,8 @@ public record Fitting(List<ReadMode> readModes, Set<Capability> capabilities, Se
     /** A copy of a built-in scenario from a release without conditions is still that scenario. */
     private static List<Step> withoutConditions(Scenario scenario) {
         return scenario.schedule().stream()
-                .map(step -> new Step(step.before(), step.faults(), step.hold(), step.drawn(), step.until(), step.on()))
+                .map(step -> new Step(
+                        step.before(), step.faults(), step.hold(), step.drawn(), step.until(), step.on(), List.of()))
                 .toList();
     }
 

@@ -13,13 +13,6 @@ public final class MinosFactory implements SystemFactory {
         return ReadMode.STANDARD;
     }
 
-    /** @deprecated Use {@link #readModes}. */
-    @Deprecated(since = "0.3.0")
-    @Override
-    public Set<String> modes() {
-        return Set.copyOf(READ_MODES);
-    }
-
     @Override
     public Set<Capability> capabilities() {
         return Capability.STANDARD;

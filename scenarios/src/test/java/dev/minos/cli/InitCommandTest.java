@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.system.Capability;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.described.SystemFile;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class InitCommandTest {
     void aSystemIsValidWithItsOptionalPartsToo() throws IOException {
         Path file = directory.resolve("store.yaml");
         assertEquals(0, init("system", file));
-        assertFalse(SystemFile.read(file).compares());
+        assertFalse(SystemFile.read(file).capabilities().contains(Capability.CAS));
 
         String text = Files.readString(file);
         int optional = text.indexOf("  # delete:");
@@ -56,7 +57,8 @@ final class InitCommandTest {
                 file,
                 text.substring(0, optional) + text.substring(optional).replaceAll("(?m)^( *)# (?=\\w+:$| )", "$1"));
         SystemDescription system = SystemFile.read(file);
-        assertTrue(system.compares() && system.deletes());
+        assertTrue(system.capabilities().contains(Capability.CAS)
+                && system.capabilities().contains(Capability.DELETE));
     }
 
     @Test

@@ -12,7 +12,9 @@ import dev.minos.JvmUnderTest;
 import dev.minos.fault.Tools;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.kv.NodeMain;
+import dev.minos.system.Capability;
 import dev.minos.system.MinosSystem;
+import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.Rig;
@@ -224,8 +226,13 @@ final class SystemIT {
     /** What a user would write; here it makes Minos' own nodes. */
     public static final class OwnSystem implements SystemFactory {
         @Override
-        public Set<String> modes() {
-            return Set.of("default", "consistent");
+        public List<ReadMode> readModes() {
+            return ReadMode.ofNames(Set.of("default", "consistent"));
+        }
+
+        @Override
+        public Set<Capability> capabilities() {
+            return Set.of(Capability.CAS, Capability.DELETE, Capability.LEADER);
         }
 
         @Override

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.MinosFactory;
@@ -71,7 +73,8 @@ final class FittingModesTest {
     void everyScenarioRunsUnchangedOnMinosNodes() {
         Fitting minos = new Fitting(new MinosFactory());
         List<Scenario> scenarios = new ArrayList<>(withoutLogs());
-        scenarios.addAll(Swarm.suite(1, Duration.ofMinutes(30)).scenarios());
+        scenarios.addAll(Nightly.suite(Repertoire.complete(Catalogue::scenario), 1, Duration.ofMinutes(30))
+                .scenarios());
         for (Scenario scenario : scenarios) {
             assertEquals(new Fitting.Fitted(scenario, List.of()), minos.of(scenario));
         }
@@ -196,8 +199,7 @@ final class FittingModesTest {
         Scenario scenario = own("strongest-read: 2, quorum-read: 3", "quorum: any, strongest: linearizable");
         Scenario fitted = with(QUORUM).of(scenario).scenario();
         assertEquals(Map.of("quorum", LINEARIZABLE), fitted.expectations());
-        assertEquals(
-                5, fitted.workload().groups().get(0).mix().get(new OperationKind(OperationKind.Verb.READ, "quorum")));
+        assertEquals(5, fitted.workload().groups().get(0).mix().get(new OperationKind("read", "quorum")));
     }
 
     @Test

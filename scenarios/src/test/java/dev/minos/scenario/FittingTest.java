@@ -11,8 +11,12 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.RaftFault;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Nightly;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.MinosFactory;
+import dev.minos.system.ReadMode;
 import dev.minos.testbed.internal.Store;
 import java.time.Duration;
 import java.util.HashSet;
@@ -29,7 +33,8 @@ final class FittingTest {
     }
 
     private static Fitting with(Set<String> modes, String... options) {
-        return new Fitting(modes, true, true, Set.of(options), Fitting.Raft.LEADER_TOLD);
+        return new Fitting(
+                ReadMode.ofNames(modes), Set.of(Capability.DELETE, Capability.CAS, Capability.LEADER), Set.of(options));
     }
 
     private static Fitting withAll(String... options) {
@@ -39,7 +44,9 @@ final class FittingTest {
     @Test
     void whatASystemDoesNotHaveIsLeftOutAndTold() {
         Fitting.Fitted fitted = new Fitting(
-                        Set.of("consistent", "stale"), false, true, Set.of(), Fitting.Raft.LEADER_TOLD)
+                        ReadMode.ofNames(Set.of("consistent", "stale")),
+                        Set.of(Capability.CAS, Capability.LEADER),
+                        Set.of())
                 .of(SCENARIO);
         assertEquals(Set.of("consistent", "stale"), fitted.scenario().workload().modes());
         assertEquals(
@@ -120,8 +127,7 @@ final class FittingTest {
 
     @Test
     void whereNobodySaysWhoLeadsNothingIsAimedAtTheLeader() {
-        Set<String> modes = Set.of("default", "consistent", "stale");
-        Fitting hidden = new Fitting(modes, true, true, Set.of(), Fitting.Raft.HIDDEN);
+        Fitting hidden = new Fitting(ReadMode.STANDARD, Set.of(Capability.DELETE, Capability.CAS), Set.of());
         Scenario own = ScenarioBuilder.of(SCENARIO, draft -> draft.name = "own");
         assertThrows(Fitting.UnfitException.class, () -> hidden.of(own));
         assertEquals(
@@ -133,9 +139,10 @@ final class FittingTest {
 
     @Test
     void whatIsDrawnIsRunWithoutTheFaultsThatNeedOurNodes() {
-        List<Scenario> drawn = Swarm.suite(1, Duration.ofHours(1)).scenarios().stream()
-                .filter(scenario -> scenario.workload().kind().needs().isEmpty())
-                .toList();
+        List<Scenario> drawn =
+                Nightly.suite(Repertoire.complete(Catalogue::scenario), 1, Duration.ofHours(1)).scenarios().stream()
+                        .filter(scenario -> scenario.workload().kind().needs().isEmpty())
+                        .toList();
         int left = 0;
         for (Scenario scenario : drawn) {
             if (scenario.plan().steps().stream().allMatch(step -> needsOurNodes(step.fault()))) {
@@ -164,7 +171,7 @@ final class FittingTest {
     @Test
     void aWorkloadThatNeedsMoreThanASystemHasIsRefusedInASentence() {
         Fitting all = withAll();
-        for (WorkloadKind kind : WorkloadKind.all()) {
+        for (WorkloadKind kind : WorkloadKinds.load().usable()) {
             if (!kind.missing(all.capabilities()).isEmpty()) {
                 Scenario scenario = Catalogue.scenario(kind.word()).orElseThrow();
                 Fitting.UnfitException e =

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Fault;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import java.time.Duration;
@@ -76,7 +78,8 @@ final class FixedSizeFittingTest {
     void randomScenariosKeepOnlyWhatOneNodeCanSuffer() {
         Fitting fitting = on(1, Capability.CAS, Capability.DELETE, Capability.MEMBERSHIP);
         Set<String> verbs = new HashSet<>();
-        for (Scenario random : Swarm.suite(7, Duration.ofHours(1)).scenarios()) {
+        for (Scenario random : Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofHours(1))
+                .scenarios()) {
             try {
                 Scenario fitted = fitting.of(random).scenario();
                 assertTrue(fitted.breaks());

@@ -360,7 +360,7 @@ final class ScenarioFileTest {
         Set<String> workload = new HashSet<>(WorkloadKinds.COMMON_KEYS);
         Set<String> kinds = new HashSet<>();
         Set<String> expectations = new HashSet<>();
-        for (WorkloadKind kind : WorkloadKind.all()) {
+        for (WorkloadKind kind : WorkloadKinds.load().usable()) {
             workload.addAll(kind.settingKeys());
             kinds.add(kind.word());
         }
@@ -373,8 +373,8 @@ final class ScenarioFileTest {
         String mix = schema.at("/properties/workload/properties/clients/items/properties/mix/patternProperties")
                 .fieldNames()
                 .next();
-        for (OperationKind.Verb verb : OperationKind.Verb.values()) {
-            String word = verb == OperationKind.Verb.READ ? "default-read" : OperationKind.word(verb);
+        for (String word : List.of(
+                "default-read", "write", "delete", "cas", "add", "remove", "hold", "overstay", "watch", "other")) {
             assertTrue(word.matches(mix), word);
         }
         assertEquals(

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.strategy.Nightly;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -14,18 +16,23 @@ import org.junit.jupiter.api.Test;
 final class SwarmTest {
     @Test
     void theSeedDecidesEverything() {
-        Suite suite = Swarm.suite(7, Duration.ofHours(3));
-        assertEquals(suite, Swarm.suite(7, Duration.ofHours(3)));
-        assertNotEquals(suite, Swarm.suite(8, Duration.ofHours(3)));
+        Suite suite = Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofHours(3));
+        assertEquals(suite, Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofHours(3)));
+        assertNotEquals(suite, Nightly.suite(Repertoire.complete(Catalogue::scenario), 8, Duration.ofHours(3)));
         assertTrue(suite.scenarios().size() > 100);
-        assertEquals(1, Swarm.suite(7, Duration.ofSeconds(1)).scenarios().size());
+        assertEquals(
+                1,
+                Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofSeconds(1))
+                        .scenarios()
+                        .size());
     }
 
     @Test
     void everyScenarioBreaksSomethingAndCanBeWrittenAndReadAgain() {
         Set<String> faults = new HashSet<>();
         Set<String> work = new HashSet<>();
-        for (Scenario scenario : Swarm.suite(3, Duration.ofHours(3)).scenarios()) {
+        for (Scenario scenario : Nightly.suite(Repertoire.complete(Catalogue::scenario), 3, Duration.ofHours(3))
+                .scenarios()) {
             assertEquals(scenario, ScenarioFile.parse("swarm.yaml", ScenarioYaml.text(scenario)));
             assertFalse(scenario.plan().steps().isEmpty(), scenario::toString);
             boolean inside = scenario.plan().lines().stream().anyMatch(line -> line.contains(" appends "));

@@ -18,7 +18,6 @@ import dev.minos.system.described.internal.driver.UnexplainedTally;
 import dev.minos.system.described.internal.driver.WriteMode;
 import dev.minos.system.described.internal.external.FaultCommands;
 import dev.minos.system.described.internal.file.Traits;
-import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.system.described.internal.launch.Checks;
 import dev.minos.system.described.internal.launch.ComposeSettings;
 import dev.minos.system.described.internal.launch.ElectionTimeout;
@@ -41,7 +40,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A store as its system file describes it. Immutable. */
@@ -103,11 +101,6 @@ public final class SystemDescription {
     /** The addresses of a cluster that is already running; empty if Minos starts the nodes. */
     public Map<String, InetSocketAddress> endpoints() {
         return endpoints;
-    }
-
-    /** How the endpoints are reached over HTTPS; null for HTTP. */
-    public @Nullable SSLContext tls() {
-        return driver instanceof HttpDriver http ? http.api().tls() : null;
     }
 
     /** The log lines that show a crash. */
@@ -192,32 +185,8 @@ public final class SystemDescription {
         return driver.modes();
     }
 
-    /** @deprecated Use {@link #readModes}. */
-    @Deprecated(since = "0.3.0")
-    public Set<String> modes() {
-        return new TreeSet<>(driver.modes().stream().map(ReadMode::name).toList());
-    }
-
     public Set<Capability> capabilities() {
         return capabilities;
-    }
-
-    /** @deprecated Look for {@link Capability#LEADER} in {@link #capabilities}. */
-    @Deprecated(since = "0.3.0")
-    public boolean tellsLeader() {
-        return capabilities.contains(Capability.LEADER);
-    }
-
-    /** @deprecated Look for {@link Capability#DELETE} in {@link #capabilities}. */
-    @Deprecated(since = "0.3.0")
-    public boolean deletes() {
-        return capabilities.contains(Capability.DELETE);
-    }
-
-    /** @deprecated Look for {@link Capability#CAS} in {@link #capabilities}. */
-    @Deprecated(since = "0.3.0")
-    public boolean compares() {
-        return capabilities.contains(Capability.CAS);
     }
 
     /** The node options of scenarios that it supports. */

@@ -84,7 +84,7 @@ final class DeclarationsTest {
                         new ReadMode("cached", Guarantee.EVENTUAL, Role.OTHER)),
                 description.readModes());
         assertEquals(Set.of(Capability.DELETE, Capability.LEADER), description.capabilities());
-        assertFalse(parse(FILE.replace("[delete]", "[]")).deletes());
+        assertFalse(parse(FILE.replace("[delete]", "[]")).capabilities().contains(Capability.DELETE));
     }
 
     @Test

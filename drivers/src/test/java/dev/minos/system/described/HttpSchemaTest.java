@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.system.SystemFactory;
+import dev.minos.system.ReadMode;
 import dev.minos.system.described.internal.http.OperationReader;
 import dev.minos.system.described.internal.http.RequestReader;
 import dev.minos.system.described.internal.http.ResponseRule;
@@ -33,7 +33,7 @@ final class HttpSchemaTest {
         assertEquals(Set.copyOf(OperationReader.PARTS), names(terms.at("/transaction/properties/parts")));
         assertEquals(Set.copyOf(RequestReader.STATUS), names(schema.at("/properties/status")));
         assertEquals(Set.copyOf(RequestReader.RULE), names(terms.path("rule")));
-        assertEquals(Set.copyOf(SystemFactory.READ_MODES), names(schema.at("/properties/requests/properties/read")));
+        assertEquals(Set.copyOf(ReadMode.STANDARD_NAMES), names(schema.at("/properties/requests/properties/read")));
         for (ResponseRule.Meaning meaning : ResponseRule.Meaning.values()) {
             assertTrue(terms.at("/rule/properties/means/enum").toString().contains('"' + meaning.text() + '"'));
         }

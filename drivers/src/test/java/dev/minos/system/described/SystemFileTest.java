@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
+import dev.minos.system.ReadMode;
 import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.file.Drivers;
 import dev.minos.yaml.FileMistakeException;
@@ -48,7 +50,9 @@ final class SystemFileTest {
     void shippedFilesAreRead(String name) throws IOException {
         SystemDescription description = SystemFile.read(SYSTEMS.resolve(name + ".yaml"));
         assertEquals(name, description.name());
-        assertTrue(description.modes().contains("consistent"));
+        assertTrue(
+                Set.copyOf(description.readModes().stream().map(ReadMode::name).toList())
+                        .contains("consistent"));
         assertTrue(description.needsNamespaces());
         assertFalse(description.isOnlyDriven());
     }
@@ -56,9 +60,11 @@ final class SystemFileTest {
     @Test
     void whatASystemCannotDoIsKnown() {
         SystemDescription description = SystemFile.parse("mine.yaml", GOOD);
-        assertEquals(Set.of("stale"), description.modes());
-        assertFalse(description.deletes());
-        assertFalse(description.compares());
+        assertEquals(
+                Set.of("stale"),
+                Set.copyOf(description.readModes().stream().map(ReadMode::name).toList()));
+        assertFalse(description.capabilities().contains(Capability.DELETE));
+        assertFalse(description.capabilities().contains(Capability.CAS));
         assertFalse(description.needsNamespaces());
         assertEquals("mine", description.program());
     }

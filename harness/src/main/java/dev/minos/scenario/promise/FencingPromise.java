@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -50,12 +49,6 @@ public final class FencingPromise {
         History registers = history.select(
                 i -> history.f(i).equals(Operation.CAS) || history.f(i).equals(Operation.READ));
         return ReadsPromise.judge(registers, mode, options);
-    }
-
-    /** @deprecated Use {@link #check}, which also names the anomalies. */
-    @Deprecated(since = "0.3.0")
-    public static Verdict judge(History history) {
-        return Objects.requireNonNull(check(history).verdict());
     }
 
     /** Checks the tokens, times and writes of every lock. */

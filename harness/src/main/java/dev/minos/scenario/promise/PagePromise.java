@@ -75,12 +75,6 @@ public final class PagePromise {
         return findings.verdict();
     }
 
-    /** @deprecated Use {@link #checkShape}, which also names the anomalies. */
-    @Deprecated(since = "0.3.0")
-    public static Verdict shape(History history) {
-        return Objects.requireNonNull(checkShape(history).verdict());
-    }
-
     /**
      * Checks the pages of all modes, however stale: each must be in order, without a duplicate key, within the requested
      * range and limit, and from one position of the log.

@@ -1,7 +1,6 @@
 package dev.minos.scenario.promise;
 
 import dev.minos.checker.CheckResult;
-import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -107,12 +106,6 @@ public final class WatchPromise {
     }
 
     private WatchPromise() {}
-
-    /** @deprecated Use {@link #check}, which also names the anomalies. */
-    @Deprecated(since = "0.3.0")
-    public static Verdict judge(History history) {
-        return Objects.requireNonNull(check(history).verdict());
-    }
 
     /** Checks all watches of a history. */
     public static CheckResult check(History history) {

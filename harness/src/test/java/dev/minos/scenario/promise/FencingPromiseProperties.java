@@ -1,5 +1,6 @@
 package dev.minos.scenario.promise;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.History;
@@ -27,7 +28,9 @@ final class FencingPromiseProperties {
         List<Operation> written = successes(history, "cas");
         String expected =
                 acquired.size() < 2 ? "unknown" : isKept(history, acquired, written) ? "linearizable" : "violated";
-        assertEquals(expected, FencingPromise.judge(history).word());
+        assertEquals(
+                expected,
+                requireNonNull(FencingPromise.check(history).verdict()).word());
     }
 
     @SuppressWarnings("ReferenceEquality") // another operation, however alike

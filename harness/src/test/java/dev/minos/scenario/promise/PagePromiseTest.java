@@ -1,5 +1,6 @@
 package dev.minos.scenario.promise;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,7 +64,10 @@ final class PagePromiseTest {
         Verdict before = page.judged(10, false);
         page.history().invoke(3, "delete", "p0.03").info(3);
         assertEquals("violated", before.word());
-        assertEquals("violated", PagePromise.shape(page.history().build()).word());
+        assertEquals(
+                "violated",
+                requireNonNull(PagePromise.checkShape(page.history().build()).verdict())
+                        .word());
     }
 
     @Test
@@ -104,7 +108,7 @@ final class PagePromiseTest {
         Verdict judged(long limit, Boolean more) {
             history.in("stale").invoke(2, "page", "p", Arrays.asList(null, limit));
             history.in("stale").version(moment).ok(2, Map.of("more", more, "keys", keys));
-            return PagePromise.shape(history.snapshot());
+            return requireNonNull(PagePromise.checkShape(history.snapshot()).verdict());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.scenario.promise;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.checker.Verdict;
@@ -45,7 +46,7 @@ final class WatchPromiseProperties {
         long behind = begin == 0 ? 0 : log.get(begin - 1).version();
         watch(history, 60, behind, told, random);
         boolean isRight = isLogBehind(told, log, begin);
-        Verdict verdict = WatchPromise.judge(history.build());
+        Verdict verdict = requireNonNull(WatchPromise.check(history.build()).verdict());
         assertEquals(isRight ? "linearizable" : "violated", verdict.word(), () -> told + " of " + told(log));
     }
 
@@ -64,9 +65,13 @@ final class WatchPromiseProperties {
         }
         SplittableRandom random = new SplittableRandom(1);
         watch(history, 50, 0, told(log.subList(0, 13)), random);
-        assertEquals("linearizable", WatchPromise.judge(history.snapshot()).word());
+        assertEquals(
+                "linearizable",
+                requireNonNull(WatchPromise.check(history.snapshot()).verdict()).word());
         watch(history, 60, 0, told(log), random);
-        assertEquals("violated", WatchPromise.judge(history.build()).word());
+        assertEquals(
+                "violated",
+                requireNonNull(WatchPromise.check(history.build()).verdict()).word());
     }
 
     @Example
@@ -92,7 +97,7 @@ final class WatchPromiseProperties {
             }
         }
         watch(history, 50, listed, told(log.subList(listed, log.size())), new SplittableRandom(1));
-        return WatchPromise.judge(history.build()).word();
+        return requireNonNull(WatchPromise.check(history.build()).verdict()).word();
     }
 
     /** Everything told is the log from there on, without a gap. */

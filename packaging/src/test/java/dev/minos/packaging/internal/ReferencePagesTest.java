@@ -10,6 +10,7 @@ import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.internal.driver.DriverKind;
 import dev.minos.system.described.internal.file.Drivers;
@@ -57,7 +58,8 @@ final class ReferencePagesTest {
     @Test
     void thePagesListWhatIsBuiltIn() throws IOException {
         assertListed(ShippedSystems.names(), Path.of("../systems/README.md"), "shipped system");
-        assertListed(WorkloadKind.all().stream().map(WorkloadKind::word).toList(), SCENARIOS, "kind");
+        assertListed(
+                WorkloadKinds.load().usable().stream().map(WorkloadKind::word).toList(), SCENARIOS, "kind");
         assertListed(Catalogue.suites().stream().map(Suite::name).toList(), SCENARIOS, "suite");
         String page = Files.readString(SCENARIOS);
         assertEquals(

@@ -17,18 +17,4 @@ public abstract class StandardNodes implements SystemFactory {
     public Set<Capability> capabilities() {
         return Capability.STANDARD;
     }
-
-    /** @deprecated Use {@link #readModes}. */
-    @Deprecated(since = "0.3.0")
-    @Override
-    public final Set<String> modes() {
-        return Set.copyOf(READ_MODES);
-    }
-
-    /** @deprecated Use {@link #readModes} and {@link #capabilities}. */
-    @Deprecated(since = "0.3.0")
-    @Override
-    public final boolean isLikeMinos() {
-        return true;
-    }
 }

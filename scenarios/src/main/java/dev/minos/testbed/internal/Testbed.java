@@ -12,7 +12,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.SuiteRun;
-import dev.minos.scenario.Swarm;
+import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -130,7 +130,7 @@ public final class Testbed {
     private static boolean isOfASuite(Scenario scenario, Suite suite, List<String> names) {
         return names.isEmpty()
                 ? suite.scenarios().size() > 1
-                : names.contains(Swarm.SUITE)
+                : names.contains(Nightly.NAME)
                         || (!names.contains(scenario.name())
                                 && names.stream()
                                         .flatMap(name -> Catalogue.suite(name).stream())

@@ -3,6 +3,7 @@ package dev.minos.scenario.matrix;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ record Cell(WorkloadKind kind, Guarantee claim, Misbehaviour misbehaviour, Exten
 
     static List<Cell> all() {
         List<Cell> cells = new ArrayList<>();
-        for (WorkloadKind kind : WorkloadKind.all()) {
+        for (WorkloadKind kind : WorkloadKinds.load().usable()) {
             for (Guarantee claim : Guarantee.values()) {
                 for (Misbehaviour misbehaviour : Misbehaviour.values()) {
                     for (Extent nodes : Extent.values()) {

@@ -25,6 +25,7 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.Reply;
@@ -62,7 +63,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Workloads that run at the same time on one store each get the verdict that their own keys deserve. */
 final class CompanionProperties {
     static List<WorkloadKind> kinds() {
-        return WorkloadKind.all().stream()
+        return WorkloadKinds.load().usable().stream()
                 .filter(kind -> cell(kind).whyLeftOut() == null && kind.takesFreshKeys())
                 .toList();
     }

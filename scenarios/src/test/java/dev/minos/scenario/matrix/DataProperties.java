@@ -14,6 +14,7 @@ import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.ValueLimits;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.scenario.matrix.Versions.Version;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
@@ -34,7 +35,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -162,7 +162,7 @@ final class DataProperties {
     }
 
     private static Scenario scenario(String word) {
-        WorkloadKind kind = Objects.requireNonNull(WorkloadKind.named(word));
+        WorkloadKind kind = WorkloadKinds.load().require(word);
         return new Cell(kind, Guarantee.LINEARIZABLE, Misbehaviour.NONE, Cell.Extent.ALL, Cell.Extent.ALL).scenario();
     }
 

@@ -22,6 +22,7 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
@@ -59,7 +60,7 @@ final class LossyFailoverProperties {
     void everyWorkloadMeetsALossyFailover(@ForAll long seed) throws Exception {
         Random random = new Random(seed);
         List<Callable<String>> runs = new ArrayList<>();
-        for (WorkloadKind kind : WorkloadKind.all()) {
+        for (WorkloadKind kind : WorkloadKinds.load().usable()) {
             for (Survival survival :
                     List.of(Survival.NOT_PROMISED, random.nextBoolean() ? Survival.PROMISED : Survival.DEMANDED)) {
                 long own = random.nextLong();
@@ -84,7 +85,7 @@ final class LossyFailoverProperties {
 
     @Test
     void aWatcherThatIsAheadOfTheNewPrimaryIsNoFailureToRecover() throws Exception {
-        WorkloadKind kind = WorkloadKind.all().stream()
+        WorkloadKind kind = WorkloadKinds.load().usable().stream()
                 .filter(one -> one.word().equals("watch"))
                 .findFirst()
                 .orElseThrow();
@@ -154,8 +155,8 @@ final class LossyFailoverProperties {
         Duration patience = Duration.ofSeconds(60);
         return ScenarioBuilder.of(cell(kind).scenario(), draft -> {
             draft.schedule = List.of(
-                    new Step(instant, List.of(), Duration.ZERO, null, new Step.Until(writesBefore, patience)),
-                    new Step(Duration.ZERO, List.of("pause n1"), instant, null, new Step.Until(writesAfter, patience)));
+                    new Step(instant, List.of(), Duration.ZERO, new Step.Until(writesBefore, patience)),
+                    new Step(Duration.ZERO, List.of("pause n1"), instant, new Step.Until(writesAfter, patience)));
             draft.timing =
                     new Timing(Duration.ZERO, instant.multipliedBy(2), Duration.ZERO, Duration.ofMinutes(10), false);
             draft.holdTo = survival == Survival.DEMANDED ? Set.of("failover") : Set.of();

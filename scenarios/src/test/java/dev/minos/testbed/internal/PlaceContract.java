@@ -169,8 +169,14 @@ abstract class PlaceContract {
         // The reader would refuse some faults before the place is asked.
         return ScenarioBuilder.of(healthy, draft -> {
             Step step = healthy.schedule().get(0);
-            draft.schedule = List.of(
-                    new Step(step.before(), List.of(fault.line()), step.hold(), step.drawn(), step.until(), step.on()));
+            draft.schedule = List.of(new Step(
+                    step.before(),
+                    List.of(fault.line()),
+                    step.hold(),
+                    step.drawn(),
+                    step.until(),
+                    step.on(),
+                    List.of()));
         });
     }
 

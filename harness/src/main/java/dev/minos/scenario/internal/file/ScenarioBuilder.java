@@ -76,6 +76,39 @@ public final class ScenarioBuilder {
                 timing.writeback());
     }
 
+    /** A new scenario. What the change does not set is as in a file that omits it. */
+    public static Scenario of(
+            String name,
+            String description,
+            int nodes,
+            Workload workload,
+            Timing timing,
+            Consumer<ScenarioBuilder> change) {
+        return of(
+                new Scenario(
+                        name,
+                        description,
+                        nodes,
+                        workload,
+                        timing,
+                        List.of(),
+                        Plan.of(),
+                        null,
+                        Set.of(),
+                        Map.of(),
+                        Map.of(),
+                        List.of(),
+                        null,
+                        List.of(),
+                        Condition.WITHIN,
+                        false,
+                        null,
+                        Set.of(),
+                        1,
+                        null),
+                change);
+    }
+
     /** The same scenario but for what is changed. */
     public static Scenario of(Scenario scenario, Consumer<ScenarioBuilder> change) {
         ScenarioBuilder draft = new ScenarioBuilder(scenario);

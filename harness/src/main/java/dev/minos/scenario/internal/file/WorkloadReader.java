@@ -60,9 +60,7 @@ public record WorkloadReader(WorkloadKind kind, @Nullable List<ReadMode> modes) 
         Range count = new Range("count", 1, 12, kind.needs().contains(Capability.TRANSACTIONS) ? 32 : 64);
         List.of(TIMEOUT, count, RATE, new Range(ValueSize.KEY, 32, 96 << 10, 256 << 10))
                 .forEach(range -> all.put(range.key(), range));
-        if (kind instanceof Range.Declared declared) {
-            declared.ranges().forEach(range -> all.put(range.key(), range));
-        }
+        kind.ranges().forEach(range -> all.put(range.key(), range));
         return all;
     }
 

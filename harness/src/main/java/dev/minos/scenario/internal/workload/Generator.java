@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.workload;
 
+import dev.minos.history.Operation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
@@ -26,11 +27,11 @@ public final class Generator {
     }
 
     public Request next(OperationKind kind, String key) {
-        return switch (kind.verb()) {
-            case READ -> new Request.Read(key, String.valueOf(kind.mode()));
-            case WRITE -> new Request.Write(key, value());
-            case DELETE -> new Request.Delete(key);
-            case CAS -> {
+        return switch (kind.name()) {
+            case Operation.READ -> new Request.Read(key, String.valueOf(kind.mode()));
+            case Operation.WRITE -> new Request.Write(key, value());
+            case Operation.DELETE -> new Request.Delete(key);
+            case Operation.CAS -> {
                 String expected = seen.get(key);
                 // Nobody has shown this client a value yet: a compare-and-set would only be refused.
                 yield expected == null ? new Request.Write(key, value()) : new Request.Cas(key, expected, value());

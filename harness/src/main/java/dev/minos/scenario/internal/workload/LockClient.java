@@ -46,7 +46,7 @@ final class LockClient implements WorkloadClients.Client {
         String owner = session.number() + "-" + ++owned;
         Reply acquired = acquire(FencingPromise.LOCK + number, owner);
         if (acquired.outcome() == Outcome.OK) {
-            if (kind.verb() == OperationKind.Verb.OVERSTAY) {
+            if (kind.is("overstay")) {
                 session.pause(ttl.plusNanos(session.random().nextLong(ttl.toNanos())));
                 if (!run.system().capabilities().contains(Capability.MINOS_NODE)) {
                     outlast(FencingPromise.LOCK + number, owner);

@@ -100,7 +100,7 @@ final class SetClient implements WorkloadClients.Client {
         if (mode != null) {
             return read(set, mode, known);
         }
-        boolean removes = known.isFull() || (kind.verb() == OperationKind.Verb.REMOVE && !known.there.isEmpty());
+        boolean removes = known.isFull() || (kind.is("remove") && !known.there.isEmpty());
         String element = removes ? known.take(session.random()) : session.number() + "-" + ++added;
         ClientSession.Invocation entry = new ClientSession.Invocation(removes ? "remove" : "add", set, element, null);
         Reply reply = session.record(entry, () -> removes ? remove(set, element) : add(set, element), done -> null);

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.workload;
 
 import dev.minos.scenario.ClientSession;
-import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.client.ClientContext;
@@ -32,8 +31,7 @@ final class WatchClients implements WorkloadClients {
 
     @Override
     public Client client(ClientSession session) {
-        boolean watches =
-                session.group().mix().keySet().stream().anyMatch(kind -> kind.verb() == OperationKind.Verb.WATCH);
+        boolean watches = session.group().mix().keySet().stream().anyMatch(kind -> kind.is("watch"));
         if (!watches) {
             return writer(session);
         }

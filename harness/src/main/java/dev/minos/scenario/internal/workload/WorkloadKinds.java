@@ -17,8 +17,6 @@ import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,22 +42,17 @@ public final class WorkloadKinds {
     private final Set<String> unloaded = new LinkedHashSet<>();
 
     private WorkloadKinds(ClassLoader loader) {
-        addAll(WorkloadProvider.class, loader, WorkloadKind::of);
-        addAll(WorkloadKind.class, loader, kind -> kind);
-    }
-
-    private <T> void addAll(Class<T> service, ClassLoader loader, Function<T, WorkloadKind> adapter) {
-        Iterator<T> providers = ServiceLoader.load(service, loader).iterator();
+        Iterator<WorkloadProvider> providers =
+                ServiceLoader.load(WorkloadProvider.class, loader).iterator();
         for (int errors = 0; errors < MOST_ERRORS; ) {
             try {
                 if (!providers.hasNext()) {
                     return;
                 }
-                T provider = providers.next();
-                add(provider.getClass().getName(), () -> adapter.apply(provider));
+                add(providers.next());
             } catch (ServiceConfigurationError | LinkageError e) {
                 errors++;
-                String message = String.valueOf(e.getMessage()).replace(service.getName() + ": ", "");
+                String message = String.valueOf(e.getMessage()).replace(WorkloadProvider.class.getName() + ": ", "");
                 String what = e instanceof LinkageError ? e.toString() : message;
                 Throwable cause = e.getCause();
                 unloaded.add("A workload provider did not load: " + what
@@ -80,18 +73,18 @@ public final class WorkloadKinds {
         return new WorkloadKinds(own);
     }
 
-    private void add(String type, Supplier<WorkloadKind> provider) {
+    private void add(WorkloadProvider provider) {
+        String type = provider.getClass().getName();
         WorkloadKind kind;
-        String word;
         String defect;
         try {
-            kind = provider.get();
-            word = kind.word();
+            kind = WorkloadKind.of(provider);
             defect = defect(kind);
         } catch (RuntimeException | Error e) {
             unloaded.add("The workload provider " + type + " threw " + Thrown.text(e) + ".");
             return;
         }
+        String word = kind.word();
         String other = types.put(word, type);
         if (usable.remove(word) != null) {
             rejected.put(
@@ -137,17 +130,12 @@ public final class WorkloadKinds {
         return Stream.concat(rejected.values().stream(), unloaded.stream()).toList();
     }
 
-    /** @throws IllegalStateException if a workload of this name exists and cannot be used */
-    public @Nullable WorkloadKind find(String word) {
+    /** @throws IllegalStateException with a message for the user, if there is no usable workload of this name */
+    public WorkloadKind require(String word) {
         if (rejected.containsKey(word)) {
             throw new IllegalStateException(rejected.get(word));
         }
-        return usable.get(word);
-    }
-
-    /** @throws IllegalStateException with a message for the user, if there is no usable workload of this name */
-    public WorkloadKind require(String word) {
-        WorkloadKind kind = find(word);
+        WorkloadKind kind = usable.get(word);
         if (kind != null) {
             return kind;
         }

@@ -11,6 +11,7 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.verdict.RunPolicy;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.io.IOException;
@@ -50,9 +51,10 @@ final class RateLimiterTest {
         LongSupplier clock = () -> Duration.ofSeconds(seconds.get()).toNanos();
         Reply ok = Reply.ok(null, -1, null);
         Workload workload = new Workload(
+                RegisterWorkload.KIND,
                 1,
                 Duration.ofSeconds(1),
-                List.of(new ClientGroup(1, 0, Map.of(new OperationKind(OperationKind.Verb.READ, "stale"), 1))));
+                List.of(new ClientGroup(1, 0, Map.of(new OperationKind("read", "stale"), 1))));
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock)) {
             ClientContext context = new RunContext(
                     workload,

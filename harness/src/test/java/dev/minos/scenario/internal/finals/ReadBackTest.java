@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.finals.ReadBack.Scope;
 import dev.minos.scenario.internal.state.RegisterState;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import java.nio.file.Path;
@@ -256,9 +257,10 @@ final class ReadBackTest {
     }
 
     private ReadBack.Result read(Function<Request, Reply> firstTwo, Function<Request, Reply> third) throws Exception {
-        Map<OperationKind, Integer> mix = modes.stream()
-                .collect(Collectors.toMap(mode -> new OperationKind(OperationKind.Verb.READ, mode), mode -> 1));
-        Workload workload = new Workload(1, Duration.ofSeconds(1), List.of(new ClientGroup(clients, 0, mix)));
+        Map<OperationKind, Integer> mix =
+                modes.stream().collect(Collectors.toMap(mode -> new OperationKind("read", mode), mode -> 1));
+        Workload workload = new Workload(
+                RegisterWorkload.KIND, 1, Duration.ofSeconds(1), List.of(new ClientGroup(clients, 0, mix)));
         try (Recorder recorder =
                 Recorder.create(directory.resolve(clock.incrementAndGet() + ".jsonl"), clock::incrementAndGet)) {
             ClientContext context = new RunContext(

@@ -217,7 +217,8 @@ final class SharedClusterTest {
     }
 
     private SystemUnderTest lease(String name) throws IOException {
-        return cluster.make(scenario(SCENARIO.replace("first", name)), new RunDirectory(root).inside(name));
+        return cluster.make(
+                scenario(SCENARIO.replace("first", name)), new RunDirectory(Files.createDirectory(root.resolve(name))));
     }
 
     private Scenario scenario(String text) throws IOException {

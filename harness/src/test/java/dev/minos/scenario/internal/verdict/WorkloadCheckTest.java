@@ -11,25 +11,30 @@ import dev.minos.checker.txn.TransactionModel;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.CheckContext;
-import dev.minos.scenario.OutsideWorkloadTest;
+import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.Guarantee;
+import dev.minos.system.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 final class WorkloadCheckTest {
+    private static WorkloadKind checkedBy(WorkloadDefinition.Checker checker) {
+        return WorkloadKind.of(settings -> new WorkloadDefinition("pairs", "")
+                .generator(List.of("write"), List.of("MODE-read"))
+                .clients(run -> session -> operation -> Reply.fail("unused", null))
+                .checker("hold", checker));
+    }
+
     @Test
     void aCheckerThatIgnoresItsTimeoutIsUnknown() {
         Semaphore release = new Semaphore(0);
-        WorkloadKind hanging = new OutsideWorkloadTest.Twin() {
-            @Override
-            public CheckResult check(History history, CheckContext context) {
-                release.acquireUninterruptibly();
-                return CheckResult.of(1, List.of());
-            }
-        };
+        WorkloadKind hanging = checkedBy((checked, asked) -> {
+            release.acquireUninterruptibly();
+            return CheckResult.of(1, List.of());
+        });
         CheckContext context = new CheckContext("strong", null, Guarantee.NONE, 1, CheckOptions.defaults());
 
         CheckResult result = WorkloadCheck.check(hanging, History.builder().build(), context, Duration.ofMillis(20));
@@ -43,17 +48,12 @@ final class WorkloadCheckTest {
         HistoryBuilder history = History.builder();
         List<List<String>> steps = List.of(List.of("r", "k0", "[1]"));
         history.invoke(0, "txn", null, steps).ok(0, steps);
-        WorkloadKind lists = new OutsideWorkloadTest.Twin() {
-            @Override
-            public CheckResult check(History history, CheckContext context) {
-                return Isolation.check(
-                                history,
-                                TransactionModel.LIST_APPEND,
-                                List.of(IsolationLevel.SERIALIZABLE),
-                                Duration.ofMinutes(1))
-                        .result();
-            }
-        };
+        WorkloadKind lists = checkedBy((checked, asked) -> Isolation.check(
+                        checked,
+                        TransactionModel.LIST_APPEND,
+                        List.of(IsolationLevel.SERIALIZABLE),
+                        Duration.ofMinutes(1))
+                .result());
         CheckContext context = new CheckContext("strong", null, Guarantee.NONE, 1, CheckOptions.defaults());
 
         String reason = String.valueOf(

@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -163,7 +162,7 @@ final class PlainStoreTest {
     void indeterminateWritesPassAndLostOnesDoNot(String kind, String mix, String offered) throws Exception {
         Set<Capability> capabilities =
                 Arrays.stream(offered.split(" ")).map(Capability::new).collect(Collectors.toSet());
-        assertEquals(Set.of(), Objects.requireNonNull(WorkloadKind.named(kind)).missing(capabilities));
+        assertEquals(Set.of(), WorkloadKinds.load().require(kind).missing(capabilities));
 
         RunResult correct = run(kind, mix, new Store(capabilities, false));
         assertEquals(Conclusion.EXPECTED, correct.conclusion(), correct.sentence());

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.list;
 
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import java.io.PrintWriter;
 import java.util.Collection;
@@ -16,7 +17,8 @@ public final class WorkloadListing {
     /** @param err gets a sentence for each workload that cannot be loaded */
     public static void details(PrintWriter out, PrintWriter err) {
         out.println("Workloads (in a scenario, workload: {kind: NAME}):");
-        for (WorkloadKind kind : WorkloadKind.all()) {
+        WorkloadKinds kinds = WorkloadKinds.load();
+        for (WorkloadKind kind : kinds.usable()) {
             out.printf("  %-12s %s%n", kind.word(), kind.description());
             Stream<String> modal = sorted(kind.modalOperations(), name -> "MODE-" + name);
             Stream<String> modes = kind.modalOperations().isEmpty() ? Stream.of() : Stream.of("MODE");
@@ -33,7 +35,7 @@ public final class WorkloadListing {
         }
         out.println();
         out.println("MODE is a read mode of the system, such as consistent, default or stale.");
-        WorkloadKind.problems().forEach(problem -> err.println("minos: " + problem));
+        kinds.problems().forEach(problem -> err.println("minos: " + problem));
     }
 
     private static <T> Stream<String> sorted(Collection<T> items, Function<T, String> text) {

@@ -11,7 +11,6 @@ import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
-import dev.minos.scenario.Swarm;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.strategy.Nightly;
@@ -197,7 +196,7 @@ public final class RunCommand extends Subcommand {
         if (Relaunch.isDue(
                 place, inNamespaces, mayEnter ? suite.scenarios().stream().map(Scenario::needs) : Stream.empty())) {
             // What has been told of a suite that is drawn must be true inside, too.
-            return seed == null && suite.name().equals(Swarm.SUITE)
+            return seed == null && suite.name().equals(Nightly.NAME)
                     ? Relaunch.call(spec, "--seed", Long.toString(drawn))
                     : Relaunch.call(spec);
         }
@@ -249,9 +248,9 @@ public final class RunCommand extends Subcommand {
 
     private Suite suite(long drawn, Place place) throws IOException {
         List<String> wanted = names.isEmpty() ? List.of(Testbed.DEFAULT_SUITE) : names;
-        if (wanted.contains(Swarm.SUITE)) {
+        if (wanted.contains(Nightly.NAME)) {
             if (wanted.size() > 1) {
-                throw new UsageException("'" + Swarm.SUITE + "' is generated as a whole; run it by itself.");
+                throw new UsageException("'" + Nightly.NAME + "' is generated as a whole; run it by itself.");
             }
             Fitting fitting = place.fitting();
             Repertoire repertoire = Repertoire.complete(Catalogue::scenario)
@@ -261,7 +260,7 @@ public final class RunCommand extends Subcommand {
                                     : fitting.nodes(),
                             fitting.capabilities().contains(Capability.LEADER));
             return Nightly.suite(
-                    repertoire, drawn, time == null ? Swarm.USUAL_TIME : OptionValues.duration("--time", time));
+                    repertoire, drawn, time == null ? Nightly.USUAL_TIME : OptionValues.duration("--time", time));
         }
         return Testbed.suite(wanted, place);
     }
@@ -282,7 +281,7 @@ public final class RunCommand extends Subcommand {
             OptionValues.requirePositive("--clients", clients);
             adjusted = adjusted.withClients(clients);
         }
-        if (time != null && !names.contains(Swarm.SUITE)) {
+        if (time != null && !names.contains(Nightly.NAME)) {
             try {
                 adjusted = adjusted.withTime(OptionValues.duration("--time", time));
             } catch (IllegalArgumentException e) {

@@ -21,11 +21,11 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.SuiteRun;
-import dev.minos.scenario.Swarm;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.testbed.internal.Clusters;
@@ -132,7 +132,7 @@ final class Running {
                 String.join(" ", spec.commandLine().getParseResult().originalArgs()),
                 systems,
                 new Progress.Display(terminal, people.rewritable()));
-        if (suite.name().equals(Swarm.SUITE)) {
+        if (suite.name().equals(Nightly.NAME)) {
             setup = setup.withDrawnFaults();
         }
         return perform(suite, setup, directory);

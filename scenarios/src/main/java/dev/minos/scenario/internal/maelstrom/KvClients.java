@@ -70,11 +70,11 @@ final class KvClients implements WorkloadClients {
     }
 
     private synchronized Request request(OperationKind operation, Key key, SplittableRandom random) {
-        if (operation.verb() == OperationKind.Verb.READ) {
+        if (operation.isRead()) {
             return new Request.Read(key.name, Objects.requireNonNull(operation.mode()));
         }
         String value = Long.toString(++values);
-        return operation.verb() == OperationKind.Verb.CAS
+        return operation.is("cas")
                 ? new Request.Cas(key.name, random.nextInt(4) == 0 ? key.previous : key.latest, value)
                 : new Request.Write(key.name, value);
     }

@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.maelstrom;
 
-import dev.minos.fault.Plan;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
@@ -9,6 +8,7 @@ import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.system.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -51,20 +50,12 @@ public record MaelstromOptions(
             expectations.put(mode, task == Task.LIN_KV ? Expectation.LINEARIZABLE : Expectation.KEPT);
         }
         kind.promises().forEach(name -> expectations.put(name, Expectation.KEPT));
-        return new Scenario(
-                task.text(),
-                "Maelstrom's workload " + task.text() + ".",
-                nodes,
-                workload,
-                new Timing(Duration.ZERO, length, Duration.ZERO, recoverWithin(length), false),
-                schedule,
-                Plan.of(),
-                null,
-                Set.of(),
-                expectations,
-                Map.of(),
-                List.of(),
-                null);
+        Timing timing = new Timing(Duration.ZERO, length, Duration.ZERO, recoverWithin(length), false);
+        return ScenarioBuilder.of(
+                task.text(), "Maelstrom's workload " + task.text() + ".", nodes, workload, timing, draft -> {
+                    draft.schedule = schedule;
+                    draft.expectations = expectations;
+                });
     }
 
     public MaelstromOptions with(Settings.Ending ending) {
@@ -113,7 +104,7 @@ public record MaelstromOptions(
         List<FaultKind> kinds = new ArrayList<>(nemesis.kinds());
         kinds.removeIf(kind -> kind.faults(nodes).isEmpty());
         if (kinds.isEmpty()) {
-            return List.of(new Step(time, List.of(), Duration.ZERO, null, enough(time)));
+            return List.of(new Step(time, List.of(), Duration.ZERO, enough(time)));
         }
         Collections.shuffle(kinds, random);
         Duration interval = shorter(nemesis.interval(), time.dividedBy(3L * kinds.size()));
@@ -131,7 +122,7 @@ public record MaelstromOptions(
             List<String> faults = kinds.get(steps.size() % kinds.size()).faults(nodes);
             String fault = faults.get(steps.isEmpty() ? 0 : random.nextInt(faults.size()));
             boolean needsWrites = steps.isEmpty() && nodes >= 3 && isStore();
-            steps.add(new Step(wait, List.of(fault), hold, null, needsWrites ? enough(hold) : null));
+            steps.add(new Step(wait, List.of(fault), hold, needsWrites ? enough(hold) : null));
             left = left.minus(wait).minus(hold);
         }
         Duration rest = longer(left, Duration.ofMillis(1));
@@ -139,11 +130,11 @@ public record MaelstromOptions(
             // The writes come first: after the faults they could repair what those have lost.
             Step first = steps.get(0);
             steps.set(0, new Step(Duration.ZERO, first.faults(), first.hold()));
-            steps.add(0, new Step(first.before(), List.of(), Duration.ZERO, null, enough(first.before())));
+            steps.add(0, new Step(first.before(), List.of(), Duration.ZERO, enough(first.before())));
         }
         if (nodes < 3 && isStore()) {
             // Their faults leave no majority, so the writes may have to come afterwards.
-            steps.add(new Step(rest, List.of(), Duration.ZERO, null, enough(rest)));
+            steps.add(new Step(rest, List.of(), Duration.ZERO, enough(rest)));
         } else if (rest.equals(left)) {
             steps.add(new Step(rest, List.of(), Duration.ZERO));
         }

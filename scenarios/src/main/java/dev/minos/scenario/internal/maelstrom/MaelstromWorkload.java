@@ -14,6 +14,7 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.WorkloadProvider;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.WorkloadState;
+import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
@@ -144,7 +145,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
 
     /** Loads every workload, so the definition with the default settings must not call it. */
     private static WorkloadKind builtIn(String name) {
-        return Objects.requireNonNull(WorkloadKind.named(name));
+        return WorkloadKinds.load().require(name);
     }
 
     /** Any request says something about availability, whatever it read. */

@@ -44,7 +44,7 @@ final class PacedClients implements WorkloadClients {
                 return Reply.fail(Sends.NOT_SENT, null);
             }
             Reply reply = client.perform(operation);
-            if (reply.outcome() == Outcome.OK && operation.verb() != OperationKind.Verb.READ) {
+            if (reply.outcome() == Outcome.OK && !operation.isRead()) {
                 hasSucceeded = true;
             }
             return reply;
@@ -59,7 +59,7 @@ final class PacedClients implements WorkloadClients {
         boolean isSplit = settings.task() == Task.LIN_KV;
         double rate = isSplit ? settings.rate() / 2 : settings.rate();
         long now = System.nanoTime();
-        boolean isRead = isSplit && operation.verb() == OperationKind.Verb.READ;
+        boolean isRead = isSplit && operation.isRead();
         long length = Math.round(1e9 / rate);
         long wait = Math.max(0, nextSlotNanos.getOrDefault(isRead, now) - now);
         nextSlotNanos.put(isRead, now + wait + length);

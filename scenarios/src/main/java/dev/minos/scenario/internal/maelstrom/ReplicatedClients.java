@@ -4,7 +4,6 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ClientSession.Invocation;
-import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
@@ -103,7 +102,7 @@ final class ReplicatedClients implements WorkloadClients {
         sessions.add(session);
         begunNanos = System.nanoTime();
         boolean mayRead = session.group().mix().size() > 1;
-        return operation -> operation.verb() == OperationKind.Verb.READ || (mayRead && mustRead())
+        return operation -> operation.isRead() || (mayRead && mustRead())
                 ? read(session, new Invocation(Operation.READ, null, null, MaelstromWorkload.MODE))
                 : add(session);
     }

@@ -120,7 +120,7 @@ record ClientChoices(DrawContext context, Strategy.Draft draft) {
     }
 
     private static boolean observes(Workload workload, OperationKind operation) {
-        return operation.verb() == OperationKind.Verb.WATCH
+        return operation.is("watch")
                 || (operation.mode() != null && !workload.kind().writes(operation.name()));
     }
 }

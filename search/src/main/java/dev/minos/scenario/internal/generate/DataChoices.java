@@ -12,7 +12,6 @@ import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.system.internal.spi.Range;
 import dev.minos.system.internal.spi.ValueSize;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -31,7 +30,7 @@ public record DataChoices(DrawContext context, Strategy.Draft draft, Pairs.Kind 
         WorkloadKind workload = clients.workload().kind();
         Scenario drawn = clients;
         int steps = 0;
-        for (Range declared : workload instanceof Range.Declared own ? own.ranges() : List.<Range>of()) {
+        for (Range declared : workload.ranges()) {
             String key = declared.key();
             boolean isOptional =
                     workload.settingKeys().contains(key) && !workload.settings().containsKey(key);

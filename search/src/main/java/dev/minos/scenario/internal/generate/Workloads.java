@@ -1,8 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.Plan;
 import dev.minos.scenario.ClientGroup;
-import dev.minos.scenario.Condition;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
@@ -11,13 +9,13 @@ import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
+import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Random variations of the built-in workloads. */
@@ -42,7 +40,7 @@ public final class Workloads {
 
         return of(
                 nodes,
-                new Workload(3, timeout(failover, choices), groups),
+                new Workload(RegisterWorkload.KIND, 3, timeout(failover, choices), groups),
                 Map.of("consistent", Expectation.LINEARIZABLE, "default", Expectation.ANY, "stale", Expectation.ANY));
     }
 
@@ -148,22 +146,9 @@ public final class Workloads {
 
     private static Scenario of(int nodes, Workload workload, Map<String, Expectation> expectations) {
         Timing timing = new Timing(Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO);
-        return new Scenario(
-                "clients",
-                DESCRIPTION,
-                nodes,
-                workload,
-                timing,
-                List.of(),
-                Plan.of(),
-                null,
-                Set.of(),
-                new TreeMap<>(expectations),
-                Map.of(),
-                List.of(),
-                null,
-                List.of(),
-                Condition.WITHIN,
-                true);
+        return ScenarioBuilder.of("clients", DESCRIPTION, nodes, workload, timing, draft -> {
+            draft.expectations = new TreeMap<>(expectations);
+            draft.generated = true;
+        });
     }
 }

@@ -15,6 +15,8 @@ import java.util.List;
 public final class Nightly {
     public static final String NAME = "nightly";
 
+    public static final Duration USUAL_TIME = Duration.ofHours(3);
+
     /** What one takes with the start of its cluster and its verdict, on a machine with two cores. */
     private static final Duration ROUND = Duration.ofSeconds(50);
 

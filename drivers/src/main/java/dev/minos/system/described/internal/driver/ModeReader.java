@@ -3,7 +3,6 @@ package dev.minos.system.described.internal.driver;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
-import dev.minos.system.SystemFactory;
 import dev.minos.yaml.YamlMap;
 import java.time.Duration;
 import java.util.Comparator;
@@ -26,7 +25,7 @@ public final class ModeReader {
         List<ReadMode> standard = declares
                 ? ReadMode.STANDARD
                 : ReadMode.ofNames(reads.keys().stream()
-                        .filter(SystemFactory.READ_MODES::contains)
+                        .filter(ReadMode.STANDARD_NAMES::contains)
                         .toList());
         return reads.keys().stream()
                 .map(name -> mode(reads, name, standard))
@@ -43,7 +42,7 @@ public final class ModeReader {
             throw reads.mistake(
                     name,
                     "The read mode '" + name + "' needs a 'guarantee', such as linearizable or none. Only "
-                            + String.join(", ", SystemFactory.READ_MODES) + " have one by default.");
+                            + String.join(", ", ReadMode.STANDARD_NAMES) + " have one by default.");
         }
         Guarantee guarantee = Fields.word(
                 yaml,

@@ -5,7 +5,6 @@ import static dev.minos.system.described.internal.http.RequestReader.ASK;
 import static dev.minos.system.described.internal.http.RequestReader.requireUse;
 
 import dev.minos.system.ReadMode;
-import dev.minos.system.SystemFactory;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.ModeReader;
 import dev.minos.system.described.internal.driver.NodeShape;
@@ -51,7 +50,7 @@ public final class OperationReader {
             throw requests.mistake(
                     "read",
                     "'read' needs at least one read mode, with its request under it. Use "
-                            + String.join(", ", SystemFactory.READ_MODES) + " or the store's own name.");
+                            + String.join(", ", ReadMode.STANDARD_NAMES) + " or the store's own name.");
         }
         List<String> keys = concat(OPERATION, ModeReader.KEYS);
         Map<String, RequestTemplate> byMode =
