@@ -103,7 +103,6 @@
 
     <knossos.version>0.3.15</knossos.version>
     <clojure.version>1.12.0</clojure.version>
-    <japicmp.version>0.27.0</japicmp.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
@@ -391,11 +390,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- The class path of japicmp, for compat/check. -->
+    <!-- The launcher of JUnit, for compat/programs/run. -->
     <profile>
-      <id>japicmp</id>
+      <id>console</id>
       <dependencies>
-        <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId></dependency>
       </dependencies>
     </profile>
     <!-- Error Prone and NullAway; .ci/lint runs them. They make compiling five times slower, so they have a profile, and a
@@ -430,7 +429,7 @@
                 </annotationProcessorPaths>
               </configuration>
               <executions>
-                <!-- Main code must not use deprecated members. Tests do, to show that they still work. -->
+                <!-- Main code must not use the deprecated members of libraries. -->
                 <execution><id>default-compile</id><configuration><showDeprecation>true</showDeprecation></configuration></execution>
               </executions>
             </plugin>

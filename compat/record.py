@@ -3,7 +3,7 @@
 
     compat/record.py VERSION TREE
 
-TREE is a built source tree of the release. The result is compat/VERSION/stored.zip and interface.txt.
+TREE is a built source tree of the release. The result is compat/VERSION/stored.zip, and more lines in interface.txt.
 It needs unprivileged user namespaces, to hide the host name from RocksDB and Ratis, and FUSE for the sweep.
 """
 import base64
@@ -205,7 +205,8 @@ def main() -> None:
         record_sweep(minos)
         target.mkdir(exist_ok=True)
         pack(target / "stored.zip", [Path(work), tree, HERE.parent, Path.home()])
-        (target / "interface.txt").write_text("\n".join([*offered, *routes]) + "\n")
+        earlier = (HERE / "interface.txt").read_text().splitlines()
+        (HERE / "interface.txt").write_text("\n".join(sorted({*earlier, *offered, *routes})) + "\n")
 
 
 if __name__ == "__main__":

@@ -15,19 +15,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** The commands, flags, HTTP routes and request parameters of every release still exist. */
 final class ReleasedInterfaceTest {
     private final Set<String> offered = new HashSet<>();
 
-    @ParameterizedTest
-    @MethodSource("dev.minos.cli.StoredFilesIT#releases")
-    void nothingWasRemoved(String release) throws IOException {
-        List<String> released =
-                Files.readAllLines(StoredFilesIT.RECORDS.resolve(release).resolve("interface.txt"));
+    @Test
+    void nothingWasRemoved() throws IOException {
+        List<String> released = Files.readAllLines(StoredFilesIT.RECORDS.resolve("interface.txt"));
         assertTrue(released.containsAll(List.of("minos run --seed", "GET /key/{key}")), "an incomplete record");
 
         addCommand("minos", Subcommands.addAllTo(new CommandLine(new Main())));
