@@ -85,7 +85,8 @@ final class CoverageProperties {
                 new Scope.Wish(
                         Repertoire.complete(Catalogue::scenario).workloads(),
                         Map.of(FaultFamily.DAMAGE, "", FaultFamily.STRICT_DISK, ""),
-                        false));
+                        false,
+                        Set.of()));
     }
 
     static List<Ran> search(SimulatedStore store, long seed, Predicate<List<Ran>> isOver) throws IOException {
@@ -309,7 +310,7 @@ final class CoverageProperties {
         Stream.of(FaultFamily.values())
                 .filter(other -> (other == family) != isOnly)
                 .forEach(other -> excluded.put(other, ""));
-        Scope scope = new Scope(sized, new Scope.Wish(workloads, excluded, false));
+        Scope scope = new Scope(sized, new Scope.Wish(workloads, excluded, false, Set.of()));
 
         for (Ran ran : search(store, new Episodes(sized, scope, seed, new SearchRecord()), all -> all.size() == 20)) {
             for (Scenario part : ran.scenarios()) {

@@ -94,7 +94,8 @@ final class FaultLanguageTest {
         Map<FaultFamily, String> others = Stream.of(FaultFamily.values())
                 .filter(family -> family != FaultFamily.ADMIN)
                 .collect(Collectors.toMap(family -> family, family -> ""));
-        Scope scope = new Scope(system, new Scope.Wish(WorkloadSource.builtIn(Catalogue::scenario), others, false));
+        Scope scope =
+                new Scope(system, new Scope.Wish(WorkloadSource.builtIn(Catalogue::scenario), others, false, Set.of()));
         List<CoverageProperties.Ran> all = CoverageProperties.search(
                 SimulatedStore.PRIMARY, new Episodes(system, scope, 1, new SearchRecord()), ran -> ran.size() == 60);
 
@@ -150,7 +151,7 @@ final class FaultLanguageTest {
     private static Scope scope(SearchedSystem system, Map<FaultFamily, String> excluded) {
         Map<String, WorkloadSource> workloads = WorkloadSource.builtIn(Catalogue::scenario);
         workloads.keySet().retainAll(Set.of(WorkloadSource.REGISTERS));
-        return new Scope(system, new Scope.Wish(workloads, excluded, false));
+        return new Scope(system, new Scope.Wish(workloads, excluded, false, Set.of()));
     }
 
     private static Stream<Scenario> episodes(SimulatedStore store, SearchedSystem system, Scope scope, int count)

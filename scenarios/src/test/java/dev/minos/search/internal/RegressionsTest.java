@@ -11,6 +11,7 @@ import dev.minos.search.internal.finding.SearchRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class RegressionsTest {
@@ -20,7 +21,7 @@ final class RegressionsTest {
         Scenario own = healthy.following("finding", Plan.parse(List.of("0s +1s kill n1")));
         SearchedSystem system = SimulatedStore.LIGHT_RAFT.with(Map.of("read", own));
         WorkloadSource clients = (nodes, failover, choices) -> healthy.withNodes(nodes);
-        Scope scope = new Scope(system, new Scope.Wish(Map.of("mine", clients), Map.of(), false));
+        Scope scope = new Scope(system, new Scope.Wish(Map.of("mine", clients), Map.of(), false, Set.of()));
         Regressions regressions = new Regressions(new SearchRecord(), system, scope);
 
         regressions.add("known", Path.of("known.yaml"), system, scope);

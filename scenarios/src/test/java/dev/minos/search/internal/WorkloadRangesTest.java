@@ -59,7 +59,8 @@ final class WorkloadRangesTest {
             Store store, Map<String, WorkloadSource> workloads, long seed, Predicate<List<PlannedEpisode>> isOver)
             throws IOException {
         SearchedSystem system = store.kind.on(store.nodes);
-        Scope.Wish wish = new Scope.Wish(workloads, Map.of(FaultFamily.DAMAGE, "", FaultFamily.STRICT_DISK, ""), false);
+        Scope.Wish wish =
+                new Scope.Wish(workloads, Map.of(FaultFamily.DAMAGE, "", FaultFamily.STRICT_DISK, ""), false, Set.of());
         Episodes episodes = new Episodes(system, new Scope(system, wish), seed, new SearchRecord());
         episodes.padWithin(new ValueLimits(
                 Set.of(),

@@ -20,6 +20,7 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Handling;
 import dev.minos.scenario.internal.generate.Pairs;
+import dev.minos.scenario.internal.generate.StoreFacts;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
@@ -78,7 +79,7 @@ final class Episodes {
         this.regressions = new Regressions(earlier, system, scope);
         List<Strategy> first = Stream.concat(Stream.of(regressions), calibration.strategies().stream())
                 .toList();
-        this.strategies = new Strategies(first, system, scope, earlier, part);
+        this.strategies = new Strategies(first, system, scope, generator, earlier, part);
         this.scheduler = new Scheduler(strategies.all());
         this.picker =
                 new StrategyPicker(generator, scheduler, system.capabilities().contains(Capability.SHARDED));
@@ -103,7 +104,7 @@ final class Episodes {
 
     /** The limits of values are being probed, and {@link #padWithin} will follow. */
     synchronized void awaitValues() {
-        strategies.all().forEach(Strategy::awaitValues);
+        generator.facts().valuesAre(StoreFacts.Values.BEING_PROBED);
     }
 
     synchronized String progress() {
@@ -195,7 +196,7 @@ final class Episodes {
 
     synchronized void padWithin(ValueLimits found) {
         limits = found;
-        strategies.all().forEach(Strategy::valuesChanged);
+        generator.facts().valuesAre(StoreFacts.Values.PADDED);
     }
 
     /** Returns whether a new cluster costs less than large values would in later episodes, which replays lack too. */
@@ -219,8 +220,9 @@ final class Episodes {
     /** Leaves out the faults that a running cluster turns out not to support. Returns whether there were any. */
     synchronized boolean started(ClusterUse use, Cluster running, StoreProfile.Start start) {
         calibration.started(use, start);
-        List<String> services = system.services().stream().filter(running::isUp).toList();
-        strategies.all().forEach(strategy -> strategy.started(services));
+        generator
+                .facts()
+                .started(system.services().stream().filter(running::isUp).toList());
         if (use.settings == null) {
             return false;
         }

@@ -48,11 +48,11 @@ final class Scheduler {
         accounts.forEach(
                 (strategy, account) -> shares.put(account, share.applyAsDouble(strategy) / (1 << account.halvings)));
         double withFaults = accounts.keySet().stream()
-                .filter(Strategy::injectsFaults)
+                .filter(one -> one.traits().injectsFaults())
                 .mapToDouble(one -> shares.getOrDefault(account(one), 0.0))
                 .sum();
         accounts.keySet().stream()
-                .filter(one -> !one.injectsFaults())
+                .filter(one -> !one.traits().injectsFaults())
                 .forEach(one -> shares.merge(account(one), Share.MOST_WITHOUT_FAULTS * withFaults, Math::min));
         double total = shares.values().stream().mapToDouble(one -> one).sum();
         shares.forEach((account, own) -> account.owed += own == 0 ? 0 : uncredited * own / total);

@@ -98,11 +98,7 @@ public final class Scope {
             Map<String, WorkloadSource> workloads,
             Map<FaultFamily, String> excluded,
             boolean onlyCrashPoints,
-            Set<String> omittedStrategies) {
-        public Wish(Map<String, WorkloadSource> workloads, Map<FaultFamily, String> excluded, boolean onlyCrashPoints) {
-            this(workloads, excluded, onlyCrashPoints, Set.of());
-        }
-    }
+            Set<String> omittedStrategies) {}
 
     /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
     public Scope(SearchedSystem system, Wish wish) {
@@ -359,7 +355,7 @@ public final class Scope {
     }
 
     /** Replicas repair most damage, so a sweep has a single node if the store serves with one. */
-    Sweep sweep(Sweep.Part part, Sweep.Log log) {
+    Sweep sweep(Generator generator, Sweep.Part part, Sweep.Log log) {
         List<ClusterSettings> clusters = new ArrayList<>();
         if (system.sizes().contains(1) && !system.capabilities().contains(Capability.SHARDED)) {
             ClusterSettings single = new ClusterSettings(1, Map.of(), Set.of(Need.DISK));
@@ -371,7 +367,7 @@ public final class Scope {
         return new Sweep(
                 new CrashPoints.Rules(system.promises(), swept, crashRules().isStrict(), wish.onlyCrashPoints()),
                 part,
-                new Generator(repertoire, 0).context(clusters.get(0), StoreProfile.UNKNOWN),
+                generator.context(clusters.get(0), StoreProfile.UNKNOWN),
                 clusters.stream().distinct().toList(),
                 log);
     }

@@ -2,6 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Pairs;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.replication.Walk;
@@ -34,9 +35,17 @@ final class Strategies {
     private final List<Entry> entries = new ArrayList<>();
 
     /** @param first those of the engine, which go before all others when they are due */
-    Strategies(List<Strategy> first, SearchedSystem system, Scope scope, SearchRecord earlier, Sweep.Part part) {
+    Strategies(
+            List<Strategy> first,
+            SearchedSystem system,
+            Scope scope,
+            Generator generator,
+            SearchRecord earlier,
+            Sweep.Part part) {
         Sweep sweep = scope.sweep(
-                part, new Sweep.Log(tour -> entries.add(Entry.of(tour)), attempt -> entries.add(Entry.of(attempt))));
+                generator,
+                part,
+                new Sweep.Log(tour -> entries.add(Entry.of(tour)), attempt -> entries.add(Entry.of(attempt))));
         sweep.resume(earlier.sweeps());
         CrashPoints crashPoints = new CrashPoints(scope.crashRules());
         earlier.steps().byStep().forEach((step, faults) -> crashPoints.postpone(step, faults.keySet()));

@@ -49,7 +49,9 @@ final class StrategyPicker {
                 && singleMillis + 2_000 + 2 * profile.start() < Share.SINGLE_NODES * millis
                 && (single == null || single.equals(use) || !single.isOfOneNode());
         Optional<Strategy> ofSingle = first(
-                one -> isSingleDue && one.suitsOneNode() && share(one, 1, timeout, profile) > 0, timeout, profile);
+                one -> isSingleDue && one.traits().suitsOneNode() && share(one, 1, timeout, profile) > 0,
+                timeout,
+                profile);
         single = ofSingle.isPresent() ? use : single;
         int nodes = ofSingle.isPresent() ? 1 : sizes.get(0);
         Predicate<Strategy> canRun = one -> one.ownCluster().isEmpty() && share(one, nodes, timeout, profile) > 0;
@@ -61,7 +63,7 @@ final class StrategyPicker {
     Strategy next(DrawContext context, long timeout, Predicate<Strategy> isPreferred) {
         int usual = generator.repertoire().sizes().get(0);
         Predicate<Strategy> suits = context.isSingleNode()
-                ? Strategy::suitsOneNode
+                ? one -> one.traits().suitsOneNode()
                 : one -> one.share(context) >= share(one, usual, timeout, context.profile());
         Predicate<Strategy> canRun = one -> one.ownCluster().isEmpty() && one.share(context) > 0;
         Predicate<Strategy> fits = canRun.and(suits.or(Strategy::goesFirst));

@@ -118,12 +118,13 @@ final class EpisodesTest {
                 new Scope.Wish(
                         Map.of(WorkloadSource.REGISTERS, registers),
                         Arrays.stream(without).collect(Collectors.toMap(family -> family, family -> "excluded")),
-                        false));
+                        false,
+                        Set.of()));
     }
 
     @Test
     void aSearchOfCrashPointsListsOnlyTheirFaults() {
-        Scope.Wish wish = new Scope.Wish(scope(THREE).repertoire().workloads(), Map.of(), true);
+        Scope.Wish wish = new Scope.Wish(scope(THREE).repertoire().workloads(), Map.of(), true, Set.of());
         assertEquals(
                 Set.of("kill", "unsync-drop", "torn-write", "disk-error", "strict-disk"),
                 Set.copyOf(new Scope(THREE, wish).entry().faults()));

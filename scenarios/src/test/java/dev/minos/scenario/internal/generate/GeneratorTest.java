@@ -104,7 +104,7 @@ final class GeneratorTest {
         Generator generator =
                 new Generator(Repertoire.complete(Catalogue::scenario).forCluster(3, true), 1);
         Walk walk = new Walk();
-        walk.started(List.of("service.a", "service.b"));
+        generator.facts().started(List.of("service.a", "service.b"));
         ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
         Duration failover = Duration.ofSeconds(40);
         Set<String> atServices = new HashSet<>();

@@ -25,7 +25,12 @@ import java.util.stream.IntStream;
 
 /** The store and the cluster for which an episode is drawn. Plain numbers are milliseconds. */
 public record DrawContext(
-        Repertoire repertoire, ClusterSettings cluster, StoreProfile profile, Choices choices, Pairs pairs) {
+        Repertoire repertoire,
+        ClusterSettings cluster,
+        StoreProfile profile,
+        Choices choices,
+        Pairs pairs,
+        StoreFacts facts) {
     public int size() {
         return cluster.nodes();
     }

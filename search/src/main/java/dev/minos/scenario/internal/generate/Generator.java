@@ -26,6 +26,7 @@ public final class Generator {
 
     private final Choices choices = new Choices();
     private final Pairs pairs = new Pairs();
+    private final StoreFacts facts = new StoreFacts();
     private final long seed;
     private Repertoire repertoire;
 
@@ -64,6 +65,10 @@ public final class Generator {
         return pairs;
     }
 
+    public StoreFacts facts() {
+        return facts;
+    }
+
     /** From now on, only these faults are drawn. */
     public void restrictTo(List<FaultTemplate> faults) {
         repertoire = repertoire.withFaults(faults);
@@ -98,7 +103,7 @@ public final class Generator {
     }
 
     public DrawContext context(ClusterSettings cluster, StoreProfile profile) {
-        return new DrawContext(repertoire, cluster, profile, choices, pairs);
+        return new DrawContext(repertoire, cluster, profile, choices, pairs, facts);
     }
 
     public Episode draw(

@@ -63,6 +63,13 @@ public interface Strategy {
     /** @param episodes how many may run on it before it is replaced */
     record OwnCluster(ClusterSettings settings, int episodes) {}
 
+    /** @param suitsOneNode its faults are about local recovery, so a single node, which no replica repairs, is worth a start */
+    record Traits(boolean injectsFaults, boolean suitsOneNode) {
+        public static final Traits USUAL = new Traits(true, false);
+        public static final Traits LOCAL_RECOVERY = new Traits(true, true);
+        public static final Traits WITHOUT_FAULTS = new Traits(false, false);
+    }
+
     /** Journals store this name with each of the strategy's episodes. */
     String name();
 
@@ -78,13 +85,8 @@ public interface Strategy {
         return ClusterRequirements.ANY;
     }
 
-    /** Returns whether its faults are about local recovery, so that a single node, which no replica repairs, is worth a start. */
-    default boolean suitsOneNode() {
-        return false;
-    }
-
-    default boolean injectsFaults() {
-        return true;
+    default Traits traits() {
+        return Traits.USUAL;
     }
 
     /** Returns the cluster that its next draw needs, if the data of other strategies' episodes would disturb it. */
@@ -123,15 +125,6 @@ public interface Strategy {
 
     /** A strategy is told of each of its drafts that was dropped only because it could not run beside other jobs. */
     default void postponed(Draft own) {}
-
-    /** A cluster has started, with these services beside its nodes. */
-    default void started(List<String> services) {}
-
-    /** The limits of values are being probed, and {@link #valuesChanged} will follow. */
-    default void awaitValues() {}
-
-    /** Later episodes have values of other sizes. */
-    default void valuesChanged() {}
 
     /** A strategy is told of every episode of the search, whichever strategy drew it. */
     default void learn(Outcome any) {}

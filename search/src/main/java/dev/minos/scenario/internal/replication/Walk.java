@@ -8,7 +8,6 @@ import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -23,7 +22,6 @@ public final class Walk implements Strategy {
     private static final int LEAST_STEPS = 3;
     private static final int MOST_STEPS = 12;
 
-    private List<String> services = List.of();
     private int walks;
 
     /** Returns whether the cluster can do without a minority at any time. */
@@ -46,7 +44,7 @@ public final class Walk implements Strategy {
         return followsLeader(context) && !context.profile().knowsFailover();
     }
 
-    /** Returns walks of this length, for a store without services. */
+    /** Returns walks of this length. */
     public static Function<DrawContext, Draft> of(int steps) {
         return context -> new Walk().draw(context, steps);
     }
@@ -82,11 +80,6 @@ public final class Walk implements Strategy {
     }
 
     @Override
-    public void started(List<String> running) {
-        services = List.copyOf(running);
-    }
-
-    @Override
     public Draft draw(DrawContext context) {
         walks++;
         boolean isLong = sparesNodes(context) && !awaitsFirstElection(context);
@@ -97,6 +90,6 @@ public final class Walk implements Strategy {
     private Draft draw(DrawContext context, int steps) {
         return new Draft(
                 followsLeader(context) ? TrafficProfile.SPREAD : TrafficProfile.USUAL,
-                new WalkPlan(context, services).draw(steps));
+                new WalkPlan(context).draw(steps));
     }
 }

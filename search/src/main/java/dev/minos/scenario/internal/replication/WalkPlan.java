@@ -65,11 +65,13 @@ final class WalkPlan {
      */
     private record Step(List<Fault> together, List<Fault> later, boolean takesLeader, Service service) {}
 
-    WalkPlan(DrawContext context, List<String> services) {
+    WalkPlan(DrawContext context) {
         this.context = context;
         choices = context.choices();
         faults = new WalkFaults(context);
-        this.services = context.repertoire().removal() != null && faults.uses("services") ? services : List.of();
+        services = context.repertoire().removal() != null && faults.uses("services")
+                ? context.facts().services()
+                : List.of();
         isHasty = faults.uses("haste");
         losesMajority = Walk.sparesNodes(context) && faults.uses("no majority");
         followsLeader = Walk.followsLeader(context);

@@ -41,8 +41,8 @@ public final class Contention implements Strategy {
     }
 
     @Override
-    public boolean injectsFaults() {
-        return false;
+    public Traits traits() {
+        return Traits.WITHOUT_FAULTS;
     }
 
     /** Disks and clocks that can fail would slow the nodes down. */

@@ -118,8 +118,8 @@ public final class CrashPoints implements Strategy {
     }
 
     @Override
-    public boolean suitsOneNode() {
-        return true;
+    public Traits traits() {
+        return Traits.LOCAL_RECOVERY;
     }
 
     /** The first episode has shown the node's steps, and no replica repairs what a crash there damages. */

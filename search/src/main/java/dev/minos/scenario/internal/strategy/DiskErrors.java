@@ -90,8 +90,8 @@ public final class DiskErrors implements Strategy {
     }
 
     @Override
-    public boolean suitsOneNode() {
-        return true;
+    public Traits traits() {
+        return Traits.LOCAL_RECOVERY;
     }
 
     @Override

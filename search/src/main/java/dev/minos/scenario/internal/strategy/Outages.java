@@ -75,8 +75,8 @@ public final class Outages implements Strategy {
     }
 
     @Override
-    public boolean suitsOneNode() {
-        return true;
+    public Traits traits() {
+        return Traits.LOCAL_RECOVERY;
     }
 
     @Override

@@ -108,7 +108,7 @@ public final class Sweep implements Strategy {
 
         List<String> operations =
                 rules.operations().stream().map(AdminFault::operation).toList();
-        this.recorder = new TourRecorder(operations, faults, repertoire, clusters);
+        this.recorder = new TourRecorder(operations, faults, context, clusters);
         this.setup = List.of(part.build, clusters.get(0).nodes(), repertoire.mainWorkload(), operations, faults)
                 .toString();
     }
@@ -248,16 +248,6 @@ public final class Sweep implements Strategy {
             running.put(draft, trial);
         }
         return draft;
-    }
-
-    @Override
-    public void awaitValues() {
-        recorder.awaitValues();
-    }
-
-    @Override
-    public void valuesChanged() {
-        recorder.valuesChanged();
     }
 
     @Override

@@ -1,7 +1,8 @@
 package dev.minos.scenario.internal.sweep;
 
 import dev.minos.scenario.internal.generate.ClusterSettings;
-import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.generate.DrawContext;
+import dev.minos.scenario.internal.generate.StoreFacts;
 import dev.minos.scenario.internal.generate.Strategy.Draft;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
@@ -26,13 +27,15 @@ final class TourRecorder {
     private final Map<Phase, Map<String, Long>> recorded = new HashMap<>();
     private final List<Phase> failedRecordings = new ArrayList<>();
     private final IdentityHashMap<Draft, Phase> recording = new IdentityHashMap<>();
+    private final StoreFacts facts;
     private long longestNanos;
-    private boolean awaitsValues;
+    private boolean hasPaddedValues;
 
     /** @param clusters it uses the first on which the store serves */
     TourRecorder(
-            List<String> operations, List<SweepFault> faults, Repertoire repertoire, List<ClusterSettings> clusters) {
+            List<String> operations, List<SweepFault> faults, DrawContext context, List<ClusterSettings> clusters) {
         this.faults = faults;
+        this.facts = context.facts();
         this.clusters = new ArrayList<>(clusters);
         phases.add(new Phase(Phase.Kind.WRITES, ""));
         for (String operation : operations) {
@@ -41,7 +44,7 @@ final class TourRecorder {
         }
         String aging = operations.stream().findFirst().orElse("");
         phases.add(new Phase(Phase.Kind.RECOVERY, aging));
-        if (repertoire.options().contains("snapshot-every")) {
+        if (context.repertoire().options().contains("snapshot-every")) {
             phases.add(new Phase(Phase.Kind.SNAPSHOTS, ""));
         }
         if (faults.contains(SweepFault.ERROR_AND_POWER)) {
@@ -58,6 +61,7 @@ final class TourRecorder {
     }
 
     Phase next() {
+        forgetShortValues();
         return unrecorded()
                 .min(Comparator.comparingLong((Phase phase) -> Collections.frequency(failedRecordings, phase)
                                 + recording.values().stream()
@@ -71,16 +75,13 @@ final class TourRecorder {
         recording.put(draft, phase);
     }
 
-    /** Takes no recording until {@link #valuesChanged}, or another job could complete the tour with short values. */
-    void awaitValues() {
-        awaitsValues = true;
-    }
-
-    /** Forgets the recordings so far, since the clients' values have changed. */
-    void valuesChanged() {
-        awaitsValues = false;
-        recorded.clear();
-        recording.clear();
+    /** Recordings with short values do not show the calls that padded ones cause. */
+    private void forgetShortValues() {
+        if (facts.values() == StoreFacts.Values.PADDED && !hasPaddedValues) {
+            hasPaddedValues = true;
+            recorded.clear();
+            recording.clear();
+        }
     }
 
     /**
@@ -89,8 +90,10 @@ final class TourRecorder {
      * @param run {@link CrashRecord#NONE} if the episode has no verdict
      */
     boolean ended(Draft draft, CrashRecord run) {
+        forgetShortValues();
         Phase phase = recording.remove(draft);
-        if (phase == null || awaitsValues) {
+        // During the probe, another job could complete the tour with short values.
+        if (phase == null || facts.values() == StoreFacts.Values.BEING_PROBED) {
             return false;
         }
         // A store that fails at the closing crash has shown its calls all the same.

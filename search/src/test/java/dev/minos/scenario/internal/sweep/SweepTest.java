@@ -15,6 +15,7 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
+import dev.minos.scenario.internal.generate.StoreFacts;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.CrashRecord;
@@ -176,13 +177,13 @@ final class SweepTest {
     @Test
     void noTourIsCompletedWhileTheValuesAreProbed() {
         Sweep sweep = sweep(Sweep.Part.WHOLE);
-        sweep.awaitValues();
+        generator.facts().valuesAre(StoreFacts.Values.BEING_PROBED);
         for (int i = 0; i < 5; i++) {
             var draft = sweep.draw(generator.context(ONE, StoreProfile.UNKNOWN));
             sweep.judged(draft, recordOf(draft.steps()), Conclusion.EXPECTED);
         }
         assertEquals(Optional.empty(), sweep.tour());
-        sweep.valuesChanged();
+        generator.facts().valuesAre(StoreFacts.Values.PADDED);
         assertEquals(16, run(sweep, 99).counts().testedTrials());
     }
 
