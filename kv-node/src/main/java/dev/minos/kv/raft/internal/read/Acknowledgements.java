@@ -28,7 +28,7 @@ public final class Acknowledgements {
         OptionalLong sent = accepts && reply.getTerm() <= term
                 ? requests.reach(reply.getServerReply().getCallId())
                 : OptionalLong.empty();
-        sent.ifPresent(nanos -> sentNanos.merge(follower, nanos, (a, b) -> a - b > 0 ? a : b));
+        sent.ifPresent(nanos -> sentNanos.merge(follower, nanos, Timeline::later));
         return sent;
     }
 

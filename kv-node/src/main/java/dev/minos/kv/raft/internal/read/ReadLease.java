@@ -40,7 +40,7 @@ public final class ReadLease {
     /** @param reply accepts this node as the leader */
     public void acknowledged(RaftPeerId follower, long sentNanos, AppendEntriesReplyProto reply) {
         long end = sentNanos + Math.min(longestNanos, usableNanos(VotePromise.statedNanos(reply)));
-        endNanos.merge(follower, end, (a, b) -> a - b > 0 ? a : b);
+        endNanos.merge(follower, end, Timeline::later);
     }
 
     /** Call it before a follower is asked to campaign with a log that ends at this index. */

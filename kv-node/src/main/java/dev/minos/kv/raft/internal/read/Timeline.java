@@ -15,6 +15,11 @@ public final class Timeline {
 
     private record Mark(long number, long nanos) {}
 
+    /** Returns the later of two values of {@link System#nanoTime}, which may overflow. */
+    static long later(long nanos, long otherNanos) {
+        return nanos - otherNanos > 0 ? nanos : otherNanos;
+    }
+
     public synchronized void add(long number, long nanos) {
         if (marks.size() == CAPACITY) {
             marks.removeFirst();

@@ -44,7 +44,7 @@ public final class VotePromise {
 
     /** Call it before a leader's request can be accepted, and at a restart, since the last process may just have promised. */
     public void renew() {
-        endNanos.accumulateAndGet(nanoTime.getAsLong() + length.toNanos(), (a, b) -> a - b > 0 ? a : b);
+        endNanos.accumulateAndGet(nanoTime.getAsLong() + length.toNanos(), Timeline::later);
     }
 
     public AppendEntriesReplyProto state(AppendEntriesReplyProto reply) {
