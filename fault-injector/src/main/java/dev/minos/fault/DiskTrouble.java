@@ -1,6 +1,5 @@
 package dev.minos.fault;
 
-import dev.minos.fault.internal.kind.FaultParser;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,10 +154,6 @@ public sealed interface DiskTrouble {
         public String parameters() {
             return Durations.text(delay);
         }
-    }
-
-    static boolean isVerb(String verb) {
-        return FaultParser.exampleOf(verb) instanceof DiskTroubleFault;
     }
 
     /** Reads what follows the verb and the nodes. */

@@ -64,21 +64,6 @@ public final class FaultLog implements AutoCloseable {
             nodes = List.copyOf(nodes);
         }
 
-        /** An entry of a fault without a trigger. */
-        public Entry(
-                long nanos,
-                long begunNanos,
-                int id,
-                Phase phase,
-                String fault,
-                String intent,
-                List<String> links,
-                List<String> nodes,
-                Evidence evidence,
-                @Nullable String reason) {
-            this(nanos, begunNanos, id, phase, fault, intent, links, nodes, evidence, reason, null);
-        }
-
         String json() {
             ObjectNode object = JSON.createObjectNode()
                     .put("time", nanos)

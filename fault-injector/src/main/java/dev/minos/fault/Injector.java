@@ -156,12 +156,6 @@ public final class Injector implements AutoCloseable {
         healAll();
     }
 
-    /** Whether a fault is active at a node, or about to be. */
-    public boolean touches(String node) {
-        return underWay.keySet().stream().anyMatch(effect -> effect.nodes().contains(node))
-                || open.stream().anyMatch(injection -> injection.nodes().contains(node));
-    }
-
     /** How long the oldest injection in progress has taken so far; zero when there is none. */
     public Duration atWork() {
         long now = System.nanoTime();

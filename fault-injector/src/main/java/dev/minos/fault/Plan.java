@@ -224,16 +224,9 @@ public record Plan(List<Step> steps) {
      * What a run did, from its log: every fault that was installed, with the names that roles had then, from when it
      * was begun, and held for as long as it was active. The first step keeps its offset from the run's start. A
      * triggered fault keeps its trigger, armed at the same time.
-     */
-    public static Plan replayOf(Path faultsJsonl) throws IOException {
-        return replayOf(faultsJsonl, (intent, realised) -> realised, Long.MAX_VALUE);
-    }
-
-    /**
-     * The same for a run that stopped at a violation.
      *
      * @param line chooses the line of each fault from the intended and the injected one
-     * @param stoppedNanos when it stopped, on the log's clock. A fault healed from then on was cut short and is held
+     * @param stoppedNanos when the run stopped at a violation, on the log's clock. A fault healed from then on was cut short and is held
      *     twice as long, since the violation may take longer to occur the next time
      */
     public static Plan replayOf(Path faultsJsonl, BinaryOperator<String> line, long stoppedNanos) throws IOException {

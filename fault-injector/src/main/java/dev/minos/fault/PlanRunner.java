@@ -52,11 +52,6 @@ public final class PlanRunner {
         this.beforehand = beforehand;
     }
 
-    /** A runner whose steps do not wait for a target. */
-    public PlanRunner(Injector injector, long seed, BooleanSupplier isOver) {
-        this(injector, seed, isOver, fault -> {});
-    }
-
     /**
      * Returns when the plan has finished or was stopped early, and all its faults are healed. A trigger without a limit
      * waits for ten seconds.

@@ -1,7 +1,5 @@
 package dev.minos.fault;
 
-import dev.minos.fault.internal.kind.FaultParser;
-
 /** A resource shortage of a process. Each prints as the verb and the parameters of the fault's line. */
 public sealed interface Scarcity {
 
@@ -69,10 +67,6 @@ public sealed interface Scarcity {
         public String parameters() {
             return megabytes + "MB";
         }
-    }
-
-    static boolean isVerb(String verb) {
-        return FaultParser.exampleOf(verb) instanceof ScarcityFault;
     }
 
     static Scarcity parse(String verb, String text) {

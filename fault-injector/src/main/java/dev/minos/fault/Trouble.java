@@ -1,6 +1,5 @@
 package dev.minos.fault;
 
-import dev.minos.fault.internal.kind.FaultParser;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -128,10 +127,5 @@ public sealed interface Trouble {
                     ? basisPoints / 100 + "%"
                     : String.format(Locale.ROOT, "%d.%02d%%", basisPoints / 100, basisPoints % 100);
         }
-    }
-
-    /** Whether a line with this verb is a {@link LinkFault}. */
-    static boolean isVerb(String verb) {
-        return FaultParser.exampleOf(verb) instanceof LinkFault;
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.fault;
 
 import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.namespace.Carrier;
 import dev.minos.fault.namespace.NamespaceNetwork;
 import dev.minos.fault.namespace.NamespaceTestbed;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class FaultyNamespaces implements Cluster, AutoCloseable {
 
     private FaultyNamespaces(Path root, long seed) throws IOException {
         this.root = root;
-        this.network = NamespaceNetwork.open(new NamespaceNetwork.Settings(NAMES, 7000, seed));
+        this.network = NamespaceNetwork.open(new NamespaceNetwork.Settings(NAMES, 7000, Carrier.best(), seed, null));
         boolean faking = FakeClock.obstacle() == null;
         if (faking) {
             NamespaceTestbed.ownSharedMemory();
@@ -74,7 +75,7 @@ final class FaultyNamespaces implements Cluster, AutoCloseable {
                 Injector injector = new Injector(cluster, log, seed)) {
             System.out.println("up");
             Plan plan = Schedules.overlapping(FAULTS, rhythm, Duration.ofMinutes(1), seed);
-            new PlanRunner(injector, seed, () -> false).follow(plan);
+            new PlanRunner(injector, seed, () -> false, fault -> {}).follow(plan);
         }
     }
 

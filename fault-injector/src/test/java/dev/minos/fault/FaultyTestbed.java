@@ -30,7 +30,7 @@ final class FaultyTestbed {
                 Injector injector = new Injector(cluster, log, seed)) {
             System.out.println("up");
             Plan plan = Schedules.overlapping(FAULTS, rhythm, Duration.ofMinutes(1), seed);
-            new PlanRunner(injector, seed, () -> false).follow(plan);
+            new PlanRunner(injector, seed, () -> false, fault -> {}).follow(plan);
         }
     }
 }

@@ -75,7 +75,7 @@ class PlanRunnerIT {
                 };
             }
         });
-        new PlanRunner(injector, 1, over::get)
+        new PlanRunner(injector, 1, over::get, fault -> {})
                 .follow(Plan.parse(List.of(
                         "0s +10ms pause n1",
                         "with 0s +10ms on election: pause it",
@@ -113,7 +113,7 @@ class PlanRunnerIT {
                 };
             }
         });
-        new PlanRunner(injector, 1, over::get)
+        new PlanRunner(injector, 1, over::get, fault -> {})
                 .follow(Plan.parse(List.of(
                         "0s +10ms on leader: pause it",
                         "then 0s +50m on leader: pause other-1",
@@ -149,7 +149,7 @@ class PlanRunnerIT {
                 "instead 0s +3000s on new-leader after 3000s within 20ms or anyway: isolate it",
                 "instead 0s +10ms pause other-2");
         assertEquals(lines, Plan.parse(lines).lines());
-        new PlanRunner(injector, 1, over::get).follow(Plan.parse(lines));
+        new PlanRunner(injector, 1, over::get, fault -> {}).follow(Plan.parse(lines));
         assertEquals(
                 List.of("n3"),
                 entries.stream()
@@ -170,7 +170,7 @@ class PlanRunnerIT {
     @Test
     void overlappingStepsAreInForceTogetherAndTheLogReplaysThem() throws IOException {
         Plan plan = Plan.parse(List.of("0s +3s isolate leader", "500ms +2s kill n1", "1s +1s pause n3"));
-        new PlanRunner(injector, 1, over::get).follow(plan);
+        new PlanRunner(injector, 1, over::get, fault -> {}).follow(plan);
         assertEquals(6, entries.size(), entries.toString());
         assertEquals(
                 List.of("isolate n2", "kill n1", "pause n3"),
@@ -178,7 +178,7 @@ class PlanRunnerIT {
         assertTrue(entries.subList(3, 6).stream().allMatch(entry -> entry.phase() == FaultLog.Phase.HEALED));
         assertTrue(cluster.nodes().stream().allMatch(cluster::isUp));
 
-        Plan replay = Plan.replayOf(logFile);
+        Plan replay = Plan.replayOf(logFile, (intent, injected) -> injected, Long.MAX_VALUE);
         assertEquals(3, replay.steps().size());
         for (int i = 0; i < 3; i++) {
             long late =
@@ -191,7 +191,7 @@ class PlanRunnerIT {
     void whatDrawsDrawsTheSameAgain() {
         Plan plan = Plan.parse(List.of("0s +0s pause one", "0s +0s isolate one", "0s +0s partition halves"));
         for (int round = 0; round < 2; round++) {
-            new PlanRunner(injector, 5, over::get).follow(plan);
+            new PlanRunner(injector, 5, over::get, fault -> {}).follow(plan);
         }
         List<String> drawn = entries.stream()
                 .filter(entry -> entry.phase() == FaultLog.Phase.INSTALLED)
@@ -215,12 +215,12 @@ class PlanRunnerIT {
         for (long seed = 1; plan.steps().size() < 8; seed++) {
             plan = Schedules.swarm(faults, rhythm, Duration.ofSeconds(3), seed);
         }
-        new PlanRunner(injector, 3, over::get).follow(plan);
+        new PlanRunner(injector, 3, over::get, fault -> {}).follow(plan);
         List<String> first = installed(0);
         assertTrue(first.size() >= 6, entries.toString());
-        Plan again = Plan.replayOf(logFile);
+        Plan again = Plan.replayOf(logFile, (intent, injected) -> injected, Long.MAX_VALUE);
         int before = entries.size();
-        new PlanRunner(injector, 99, over::get).follow(again);
+        new PlanRunner(injector, 99, over::get, fault -> {}).follow(again);
         assertEquals(
                 first.stream().sorted().toList(),
                 installed(before).stream().sorted().toList());
@@ -245,7 +245,7 @@ class PlanRunnerIT {
                 .toList();
         Schedules.Rhythm rhythm = new Schedules.Rhythm(Duration.ofMillis(500), Duration.ofMillis(500));
         Plan plan = Schedules.swizzle(cuts, rhythm, Duration.ofSeconds(4), 1);
-        new PlanRunner(injector, 1, over::get).follow(plan);
+        new PlanRunner(injector, 1, over::get, fault -> {}).follow(plan);
         assertEquals(6, entries.size(), entries.toString());
         List<String> cut = installed(0);
         assertEquals(3, cut.size());
@@ -261,7 +261,8 @@ class PlanRunnerIT {
     void aRunThatIsOverHealsAtOnce() {
         log.onEntry(entry -> over.set(true));
         long begin = System.nanoTime();
-        new PlanRunner(injector, 1, over::get).follow(Plan.parse(List.of("0s +1h isolate n1", "30m +1m kill n1")));
+        new PlanRunner(injector, 1, over::get, fault -> {})
+                .follow(Plan.parse(List.of("0s +1h isolate n1", "30m +1m kill n1")));
         assertTrue(System.nanoTime() - begin < 30_000_000_000L);
         assertEquals(2, entries.size());
         assertEquals(FaultLog.Phase.HEALED, entries.get(1).phase());

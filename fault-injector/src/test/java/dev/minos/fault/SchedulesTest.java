@@ -159,7 +159,8 @@ class SchedulesTest {
                 """);
         assertEquals(
                 List.of("1s +3s isolate n3", "2s +3s kill n1", "5s +4500ms stop n2", "7s +500ms roll all"),
-                Plan.replayOf(log).lines());
+                Plan.replayOf(log, (intent, injected) -> injected, Long.MAX_VALUE)
+                        .lines());
     }
 
     @ParameterizedTest

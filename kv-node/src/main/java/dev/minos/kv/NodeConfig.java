@@ -88,46 +88,6 @@ public record NodeConfig(
         }
     }
 
-    /** With the default leader lease. */
-    public NodeConfig(
-            Peer self,
-            List<Peer> peers,
-            List<InetSocketAddress> join,
-            Path data,
-            int groups,
-            long cacheBytes,
-            Duration electionMin,
-            Duration electionMax,
-            ConsistentReads consistentReads,
-            long snapshotEvery,
-            int segmentBytes,
-            Duration writeTimeout,
-            Limits limits,
-            StoreLimits storeLimits,
-            @Nullable InetSocketAddress failpoints,
-            Security security,
-            OnFollower onFollower) {
-        this(
-                self,
-                peers,
-                join,
-                data,
-                groups,
-                cacheBytes,
-                electionMin,
-                electionMax,
-                consistentReads,
-                snapshotEvery,
-                segmentBytes,
-                writeTimeout,
-                limits,
-                storeLimits,
-                failpoints,
-                security,
-                onFollower,
-                RaftSettings.safeLeaderLease(electionMin));
-    }
-
     private static void requireSense(Duration electionMin, Duration electionMax, Duration write) {
         if (electionMin.compareTo(RaftSettings.LEAST_ELECTION) < 0 || electionMax.compareTo(electionMin) < 0) {
             throw new IllegalArgumentException("--election-timeout " + electionMin.toMillis() + "ms.."
@@ -151,11 +111,9 @@ public record NodeConfig(
     /**
      * The peers of a command line.
      *
-     * @param self this node with its own addresses, which replace those that the list gives for it
      * @param list {@code n1=RAFT/HTTP,n2=RAFT/HTTP/INNER-HTTP,…}, empty for a cluster of this node alone
-     * @param listeners the ids of those that do not vote
      */
-    static List<Peer> peers(Peer self, String list, List<String> listeners) {
+    static List<Peer> listed(String list) {
         List<Peer> peers = new ArrayList<>();
         for (String item : list.isBlank() ? new String[0] : list.split(",")) {
             int equals = item.indexOf('=');
@@ -166,13 +124,20 @@ public record NodeConfig(
             }
             String id = item.substring(0, equals).trim();
             Peer peer = parse(item, id, addresses[0], addresses[1]);
-            Peer reached = addresses.length == 3 ? peer.reachedAt(addresses[2]) : peer;
-            peers.add(id.equals(self.id()) ? self : reached);
+            peers.add(addresses.length == 3 ? peer.reachedAt(addresses[2]) : peer);
         }
-        if (peers.isEmpty()) {
-            peers.add(self);
-        }
-        return withParts(peers, listeners);
+        return peers;
+    }
+
+    /**
+     * @param self this node with its own addresses, which replace those that the list gives for it
+     * @param listeners the ids of those that do not vote
+     */
+    static List<Peer> peers(Peer self, List<Peer> listed, List<String> listeners) {
+        List<Peer> peers = listed.stream()
+                .map(peer -> peer.id().equals(self.id()) ? self : peer)
+                .toList();
+        return withParts(peers.isEmpty() ? List.of(self) : peers, listeners);
     }
 
     private static List<Peer> withParts(List<Peer> peers, List<String> listeners) {
@@ -191,13 +156,11 @@ public record NodeConfig(
     }
 
     /** The peers of a joining node: only their addresses, without their membership. */
-    static List<Peer> acquaintances(Peer self, String list) {
-        return list.isBlank()
-                ? List.of()
-                : peers(self, list, List.of()).stream()
-                        .filter(peer -> !peer.id().equals(self.id()))
-                        .map(peer -> peer.as(Peer.Part.ACQUAINTANCE))
-                        .toList();
+    static List<Peer> acquaintances(Peer self, List<Peer> listed) {
+        return listed.stream()
+                .filter(peer -> !peer.id().equals(self.id()))
+                .map(peer -> peer.as(Peer.Part.ACQUAINTANCE))
+                .toList();
     }
 
     private static Peer parse(String item, String id, String raft, String http) {

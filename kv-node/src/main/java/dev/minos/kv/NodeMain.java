@@ -305,7 +305,8 @@ public final class NodeMain implements Callable<Integer> {
                 throw new IllegalArgumentException((id == null ? "--id" : "--data") + " is missing");
             }
             Peer bound = bound();
-            Security secured = security.security(peers);
+            List<Peer> listed = NodeConfig.listed(peers);
+            Security secured = security.security(listed);
             secured.requireSafe(bound);
             Peer parsed = new Peer(
                     id,
@@ -315,7 +316,7 @@ public final class NodeMain implements Callable<Integer> {
             List<Duration> election = electionTimeout();
             return new NodeConfig(
                     self,
-                    join.isEmpty() ? NodeConfig.peers(self, peers, listeners) : NodeConfig.acquaintances(self, peers),
+                    join.isEmpty() ? NodeConfig.peers(self, listed, listeners) : NodeConfig.acquaintances(self, listed),
                     join.stream().map(text -> address("--join", text)).toList(),
                     data,
                     groups == null ? 0 : new KeyGroups(groups).number(),

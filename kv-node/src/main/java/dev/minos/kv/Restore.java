@@ -27,11 +27,6 @@ import org.apache.ratis.util.FileUtils;
  * @param possiblyStale whether the backup was taken without a quorum's confirmation, and may lack acknowledged writes
  */
 public record Restore(Instant created, int groups, String sha256, boolean possiblyStale) {
-    /** The restore of an ordinary backup. */
-    public Restore(Instant created, int groups, String sha256) {
-        this(created, groups, sha256, false);
-    }
-
     /**
      * Reads a backup once, in bounded memory. If that fails, the file system is left as it was.
      *

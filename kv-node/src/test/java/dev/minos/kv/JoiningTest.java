@@ -93,7 +93,7 @@ final class JoiningTest {
         Peer self = Peer.parse("n2", "127.0.0.1:1", "127.0.0.1:2");
         InetSocketAddress cluster =
                 new InetSocketAddress("127.0.0.1", server.getAddress().getPort());
-        new Joining(self, List.of(cluster), new PeerHttp(null, null, executor), 1, newcomer, new Hurried()).run();
+        new Joining(self, List.of(cluster), new PeerHttp(executor, null, () -> null), 1, newcomer, new Hurried()).run();
     }
 
     private String refused() {

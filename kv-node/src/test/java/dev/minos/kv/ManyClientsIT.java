@@ -107,7 +107,8 @@ final class ManyClientsIT {
                 limits,
                 c.failpoints(),
                 c.security(),
-                c.onFollower());
+                c.onFollower(),
+                c.leaderLease());
     }
 
     private static Command.Write writeOf(int client) {

@@ -65,10 +65,6 @@ public final class NamespaceNetwork implements Network {
                 throw new IllegalArgumentException("packet capture needs the packet switch");
             }
         }
-
-        public Settings(List<String> nodes, int port, long seed) {
-            this(nodes, port, Carrier.best(), seed, null);
-        }
     }
 
     private final Settings settings;

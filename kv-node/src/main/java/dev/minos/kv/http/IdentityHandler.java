@@ -44,12 +44,6 @@ public final class IdentityHandler {
      * @param members none while the node starts
      */
     public IdentityHandler(
-            Identities identities, int groups, BooleanSupplier holdsData, Supplier<List<NodeStatus.Member>> members) {
-        this(identities, groups, holdsData, members, null);
-    }
-
-    /** The same for a node that also reports its cluster. */
-    public IdentityHandler(
             Identities identities,
             int groups,
             BooleanSupplier holdsData,

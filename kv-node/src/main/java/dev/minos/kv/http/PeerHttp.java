@@ -29,11 +29,7 @@ public final class PeerHttp {
     private final PeerCalls calls;
     private @Nullable HttpClient client;
 
-    public PeerHttp(@Nullable Tls tls, @Nullable String token, Executor executor) {
-        this(executor, tls, () -> token);
-    }
-
-    /** The same with a token that can change. */
+    /** @param token it can change */
     public PeerHttp(Executor executor, @Nullable Tls tls, Supplier<@Nullable String> token) {
         this.tls = tls;
         this.token = token;
@@ -110,26 +106,7 @@ public final class PeerHttp {
             @Nullable UUID cluster,
             boolean founding,
             @Nullable String backup,
-            long restoreIndex) {
-        /** @deprecated Use the canonical constructor. This makes a response without a restore index. */
-        @Deprecated(since = "0.3.0")
-        public Identity(
-                boolean data,
-                int groups,
-                Map<String, String> identities,
-                Map<String, String> members,
-                @Nullable UUID cluster,
-                boolean founding,
-                @Nullable String backup) {
-            this(data, groups, identities, members, cluster, founding, backup, 0);
-        }
-
-        /** @deprecated Use the canonical constructor. This makes the response of a format 1 build. */
-        @Deprecated(since = "0.3.0")
-        public Identity(boolean data, int groups, Map<String, String> identities, Map<String, String> members) {
-            this(data, groups, identities, members, null, false, null);
-        }
-    }
+            long restoreIndex) {}
 
     /** Queries a node. The future fails if it does not respond as a node of this cluster. */
     public CompletableFuture<Identity> identity(String address) {

@@ -201,11 +201,6 @@ public final class Membership {
         return Optional.ofNullable(runningJoin()).map(Join::status);
     }
 
-    /** Removing a non-member changes nothing. */
-    public CompletableFuture<Void> remove(String id) {
-        return removeOrCancel(id).thenAccept(removal -> {});
-    }
-
     /** Removes a member, or cancels the join of a node that is not a member yet. */
     public CompletableFuture<Removal> removeOrCancel(String id) {
         Join running = runningJoin();

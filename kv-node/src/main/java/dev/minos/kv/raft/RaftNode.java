@@ -75,38 +75,16 @@ public final class RaftNode implements AutoCloseable {
     private final Observers observers;
 
     /**
+     * @param bound where it listens, which may differ from the address that it advertises
      * @param peers the members as this node sees them, itself included; none when it is to be added to a cluster. After the
      *     first start, only their addresses count.
-     * @param isFounder is ignored, because the first start stores the members
      * @param executor continues reads and writes that have completed
      */
-    public static RaftNode start(
-            RaftSettings settings, Peer self, List<Peer> peers, boolean isFounder, Executor executor, Ending ending)
-            throws IOException {
-        String http = self.http() == null ? "" : Peer.hostAndPort(self.http());
-        return start(settings, self, peers, isFounder, executor, ending, ClusterIdentity.inMemory(self.id(), http));
-    }
-
-    /** The same for a node that keeps its cluster's identity in its directory. */
-    public static RaftNode start(
-            RaftSettings settings,
-            Peer self,
-            List<Peer> peers,
-            boolean isFounder,
-            Executor executor,
-            Ending ending,
-            ClusterIdentity identity)
-            throws IOException {
-        return start(settings, self, self.raft(), peers, isFounder, executor, ending, identity);
-    }
-
-    /** The same for a node that listens on another address than it advertises. */
     public static RaftNode start(
             RaftSettings settings,
             Peer self,
             InetSocketAddress bound,
             List<Peer> peers,
-            boolean isFounder,
             Executor executor,
             Ending ending,
             ClusterIdentity identity)

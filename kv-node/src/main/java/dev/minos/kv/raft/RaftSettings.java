@@ -51,38 +51,6 @@ public record RaftSettings(
         }
     }
 
-    /** With the default leader lease. */
-    public RaftSettings(
-            Path directory,
-            int groups,
-            long cacheBytes,
-            Duration electionMin,
-            Duration electionMax,
-            long snapshotEvery,
-            int segmentBytes,
-            Duration writeTimeout,
-            ConsistentReads consistentReads,
-            StoreLimits storeLimits,
-            InstantSource clock,
-            Interference interference,
-            @Nullable Tls tls) {
-        this(
-                directory,
-                groups,
-                cacheBytes,
-                electionMin,
-                electionMax,
-                snapshotEvery,
-                segmentBytes,
-                writeTimeout,
-                consistentReads,
-                storeLimits,
-                clock,
-                interference,
-                tls,
-                safeLeaderLease(electionMin));
-    }
-
     /** The default lease, within which no other leader can be elected. */
     public static Duration safeLeaderLease(Duration electionMin) {
         return Duration.ofNanos(ReadLease.usableNanos(electionMin.toNanos()));

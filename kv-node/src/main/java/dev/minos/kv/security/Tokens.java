@@ -46,13 +46,9 @@ public final class Tokens implements AutoCloseable {
 
     /**
      * @param nodeToken the token with which nodes authenticate to each other, null where this node is alone
+     * @param nodeTokens they are read again whenever {@code nodeFile} changes, and all of them are accepted
      * @throws IllegalArgumentException with file and line, in one sentence
      */
-    public Tokens(Path file, @Nullable String nodeToken) {
-        this(file, null, () -> nodeToken == null ? List.of() : List.of(nodeToken));
-    }
-
-    /** The same with node tokens that are read again whenever {@code nodeFile} changes. All of them are accepted. */
     public Tokens(Path file, @Nullable Path nodeFile, Supplier<List<String>> nodeTokens) {
         this.file = file;
         this.nodeFile = nodeFile;

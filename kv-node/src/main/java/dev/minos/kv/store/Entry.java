@@ -26,12 +26,6 @@ public record Entry(
         this(value, version, expiresMillis, lease, null);
     }
 
-    /** @deprecated Use the constructor with a lease, with {@link Change#NO_LEASE} for a key without a lease. */
-    @Deprecated(since = "0.3.0")
-    public Entry(byte[] value, long version, long expiresMillis) {
-        this(value, version, expiresMillis, Change.NO_LEASE);
-    }
-
     /** The same without its value, to save memory; a caller that needs the value reads the key again. */
     public Entry withoutValue() {
         return new Entry(OMITTED, version, expiresMillis, lease, attributes);

@@ -180,12 +180,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** The keys of a lease in their order, up to the one with which they reach {@code maxBytes}. */
-    public List<byte[]> keysOfLease(long id, long maxBytes) {
-        return keysOfLease(id, key -> true, maxBytes);
-    }
-
-    /** The same, of the keys that pass a filter. */
+    /** The keys of a lease that pass a filter, in their order, up to the one with which they reach {@code maxBytes}. */
     public List<byte[]> keysOfLease(long id, Predicate<byte[]> filter, long maxBytes) {
         try {
             return leases.keys(id, filter, maxBytes);

@@ -64,7 +64,7 @@ final class TokensTest {
     void aChangeThatKeepsSizeAndTimeIsSeen(@TempDir Path directory) throws Exception {
         FileTime fixed = FileTime.fromMillis(1000);
         Path clients = Files.setLastModifiedTime(Files.writeString(directory.resolve("tokens"), line("old")), fixed);
-        try (Tokens tokens = new Tokens(clients, null)) {
+        try (Tokens tokens = new Tokens(clients, null, List::of)) {
             Files.setLastModifiedTime(Files.writeString(clients, line("new")), fixed);
             tokens.look();
             tokens.look();

@@ -113,7 +113,7 @@ final class StoreBoundsTest {
 
         assertEquals(1, store.page(new byte[0], null, 100, MIB).items().size());
         assertNull(store.eventsAfter(Event.Cursor.endOf(index - 1), 100));
-        assertEquals(List.of(), store.keysOfLease(lease, MIB));
+        assertEquals(List.of(), store.keysOfLease(lease, key -> true, MIB));
         assertEquals(1001, store.nextExpiryMillis());
         assertEquals(64 + "qstays".length(), store.usedBytes());
         write(Change.put(bytes("r"), bytes("1")));

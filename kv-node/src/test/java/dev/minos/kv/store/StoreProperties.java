@@ -206,7 +206,7 @@ final class StoreProperties {
             assertEquals(new LeaseState(id, lease.ttl(), lease.expires(), keys.size(), "owner"), store.lease(id));
             assertEquals(
                     keys,
-                    store.keysOfLease(id, 1 << 20).stream()
+                    store.keysOfLease(id, key -> true, 1 << 20).stream()
                             .map(NaiveStore::text)
                             .toList());
             deadlines.add(lease.expires());

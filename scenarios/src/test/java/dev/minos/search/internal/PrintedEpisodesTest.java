@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,8 @@ final class PrintedEpisodesTest {
             Scope.Wish wish = new Scope.Wish(
                     Repertoire.complete(Catalogue::scenario).workloads(),
                     Map.of(FaultFamily.DAMAGE, ""),
-                    variant == Variant.CRASH_POINTS);
+                    variant == Variant.CRASH_POINTS,
+                    Set.of());
             episodes = new Episodes(system, new Scope(system, wish), variant.ordinal(), new SearchRecord());
         }
 

@@ -55,14 +55,6 @@ public final class FaultParser {
         }
     }
 
-    /** Some fault with this verb; null if there is none. */
-    public static @Nullable Fault exampleOf(String verb) {
-        return FaultKind.find(verb)
-                .filter(kind -> kind.verb().equals(verb))
-                .map(kind -> parse(kind.examples().get(0)))
-                .orElse(null);
-    }
-
     static Fault process(FaultKind kind, List<String> words) {
         return new ProcessFault(ProcessFault.Verb.valueOf(kind.name()), Target.parse(only(words)));
     }

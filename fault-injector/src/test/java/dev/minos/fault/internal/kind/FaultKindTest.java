@@ -5,11 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Alias;
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.Scarcity;
-import dev.minos.fault.Trouble;
 import dev.minos.fault.internal.kind.Mechanism.Help;
 import dev.minos.fault.internal.kind.Mechanism.InContainers;
 import java.util.List;
@@ -83,13 +80,6 @@ final class FaultKindTest {
                 by(InContainers.ENGINE));
         assertVerbs("partition isolate flaky cut", by(InContainers.FIREWALL));
         assertVerbs("slow throttle stall reset slow-close ramp " + PACKETS, by(InContainers.SHAPER));
-    }
-
-    @Test
-    void theReleasedTestsOfVerbs() {
-        assertVerbs("cut stall reset slow throttle slow-close " + PACKETS, kind -> Trouble.isVerb(kind.verb()));
-        assertVerbs("disk-error disk-full slow-fsync", kind -> DiskTrouble.isVerb(kind.verb()));
-        assertVerbs("nice cpu memory", kind -> Scarcity.isVerb(kind.verb()));
     }
 
     @Test

@@ -132,6 +132,7 @@ final class EventDetectionTest {
                                 List.of("n1>n3", "n2>n3", "n3>n1", "n3>n2"),
                                 List.of(),
                                 new Evidence(true, new TreeMap<>()),
+                                null,
                                 null),
                         null);
             }

@@ -85,6 +85,7 @@ final class ConditionsTest {
                 List.of(),
                 List.of(node),
                 new Evidence(true, new TreeMap<>()),
+                null,
                 null));
     }
 

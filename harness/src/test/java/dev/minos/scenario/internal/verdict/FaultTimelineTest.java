@@ -83,7 +83,7 @@ final class FaultTimelineTest {
         int id = 0;
         for (String fault : List.of("stop n3", "upgrade n3")) {
             timeline.add(new FaultLog.Entry(
-                    2, 1, ++id, FaultLog.Phase.INSTALLED, fault, fault, List.of(), List.of("n3"), forced, null));
+                    2, 1, ++id, FaultLog.Phase.INSTALLED, fault, fault, List.of(), List.of("n3"), forced, null, null));
         }
         assertEquals(List.of("'stop n3' was not graceful: killed"), timeline.skipped());
         assertEquals("'upgrade n3' was not graceful: killed.", timeline.forcedStopsApartFrom(timeline.skipped()));
@@ -101,7 +101,8 @@ final class FaultTimelineTest {
                 List.of(),
                 List.of("n1", "n2"),
                 new Evidence(false, new TreeMap<>()),
-                "nothing was written"));
+                "nothing was written",
+                null));
     }
 
     private void add(int id, FaultLog.Phase phase, boolean proven, @Nullable String reason) {
@@ -119,6 +120,7 @@ final class FaultTimelineTest {
                 List.of(),
                 List.of("n3"),
                 new Evidence(proven, new TreeMap<>()),
-                reason));
+                reason,
+                null));
     }
 }

@@ -238,6 +238,7 @@ final class LivenessTest {
                 List.of(),
                 List.of("n1"),
                 new Evidence(true, new TreeMap<>()),
+                null,
                 null);
     }
 }

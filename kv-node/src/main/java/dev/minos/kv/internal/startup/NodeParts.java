@@ -143,14 +143,7 @@ public final class NodeParts implements AutoCloseable {
         RaftSettings settings = settings(config, data, failpoints);
         DataDirectory.createPrivate(data.raft());
         RaftNode started = RaftNode.start(
-                settings,
-                self,
-                bound.raft(),
-                admission.initialPeers(config.peers()),
-                /* isFounder= */ false,
-                executor,
-                quarantine,
-                cluster);
+                settings, self, bound.raft(), admission.initialPeers(config.peers()), executor, quarantine, cluster);
         raft = started;
         stage = Stage.NETWORK;
         volume = new VolumeWatch(config.data(), permanentFiles(started), ending);

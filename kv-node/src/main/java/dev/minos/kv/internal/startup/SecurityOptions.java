@@ -1,9 +1,12 @@
 package dev.minos.kv.internal.startup;
 
+import dev.minos.kv.raft.Peer;
 import dev.minos.kv.security.Tls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -53,8 +56,8 @@ public final class SecurityOptions {
                     + " otherwise serves only IP addresses, localhost and the members' names.")
     private List<String> allowedHosts = List.of();
 
-    /** @param peers the text of {@code --peers}, under whose names other nodes call this one */
-    public Security security(String peers) {
+    /** @param peers those of {@code --peers}, under whose names other nodes call this one */
+    public Security security(List<Peer> peers) {
         List<String> hosts = new ArrayList<>(allowedHosts);
         for (String host : hosts) {
             if (!host.matches("[\\w.-]+")) {
@@ -62,7 +65,11 @@ public final class SecurityOptions {
                         "--allowed-hosts: '" + host + "' is not a host name; omit the scheme and the port");
             }
         }
-        hosts.addAll(List.of(peers.replaceAll("[^,]*=", "").split("[/,]", -1)));
+        peers.stream()
+                .flatMap(peer -> Stream.of(peer.raft(), peer.http(), peer.inner()))
+                .filter(Objects::nonNull)
+                .map(Peer::hostAndPort)
+                .forEach(hosts::add);
         return new Security(tls(), tokens, nodeToken, insecure, hosts);
     }
 

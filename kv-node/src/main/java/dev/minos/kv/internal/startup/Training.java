@@ -6,6 +6,7 @@ import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.OnFollower;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Peer;
+import dev.minos.kv.raft.RaftSettings;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import java.io.IOException;
@@ -98,7 +99,8 @@ public final class Training {
                 StoreLimits.DEFAULT,
                 null,
                 Security.NONE,
-                OnFollower.REDIRECT);
+                OnFollower.REDIRECT,
+                RaftSettings.safeLeaderLease(Duration.ofMillis(300)));
     }
 
     private static InetSocketAddress free() throws IOException {

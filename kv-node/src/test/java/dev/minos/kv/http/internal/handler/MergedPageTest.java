@@ -18,7 +18,8 @@ final class MergedPageTest {
         boolean more = keys.endsWith("…");
         List<Page.Item> items = Arrays.stream(keys.replace("…", "").split(" "))
                 .filter(key -> !key.isEmpty())
-                .map(key -> new Page.Item(key.getBytes(UTF_8), new Entry(new byte[10], 1, Change.NEVER)))
+                .map(key ->
+                        new Page.Item(key.getBytes(UTF_8), new Entry(new byte[10], 1, Change.NEVER, Change.NO_LEASE)))
                 .toList();
         return new Page(items, more, index);
     }

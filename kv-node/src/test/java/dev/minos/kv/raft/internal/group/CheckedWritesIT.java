@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.FreePorts;
+import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Failure;
 import dev.minos.kv.raft.Interference;
@@ -38,7 +39,14 @@ final class CheckedWritesIT {
     @Test
     void anOutdatedCommandFailsDefinitelyAndTheLeaderStays(@TempDir Path directory) throws Exception {
         Peer self = peer();
-        try (RaftNode node = RaftNode.start(settings(directory), self, List.of(self), true, Runnable::run, why -> {})) {
+        try (RaftNode node = RaftNode.start(
+                settings(directory),
+                self,
+                self.raft(),
+                List.of(self),
+                Runnable::run,
+                why -> {},
+                ClusterIdentity.inMemory(self.id(), ""))) {
             KvGroup group = node.groups().get(0);
             Await.until("a leader", group::isReadyLeader);
             long term = group.term();
@@ -87,6 +95,7 @@ final class CheckedWritesIT {
                 StoreLimits.DEFAULT,
                 InstantSource.system(),
                 Interference.NONE,
-                null);
+                null,
+                RaftSettings.safeLeaderLease(Duration.ofSeconds(2)));
     }
 }

@@ -31,7 +31,8 @@ final class RatisKeysTest {
                 StoreLimits.DEFAULT,
                 InstantSource.system(),
                 Interference.NONE,
-                null);
+                null,
+                RaftSettings.safeLeaderLease(Duration.ofMillis(500)));
         RaftProperties keys = RatisKeys.of(settings, new InetSocketAddress("127.0.0.1", 1), 0);
         assertFalse(RaftServerConfigKeys.Log.unsafeFlushEnabled(keys));
         assertFalse(RaftServerConfigKeys.Log.asyncFlushEnabled(keys));

@@ -1,6 +1,7 @@
 package dev.minos.kv.raft.internal.task;
 
 import dev.minos.kv.fixture.FreePorts;
+import dev.minos.kv.internal.cluster.ClusterIdentity;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Interference;
 import dev.minos.kv.raft.Peer;
@@ -38,7 +39,13 @@ final class SlowFirstElectionIT {
         try {
             for (Peer peer : peers) {
                 nodes.add(RaftNode.start(
-                        settings(directory.resolve(peer.id())), peer, peers, true, Runnable::run, why -> {}));
+                        settings(directory.resolve(peer.id())),
+                        peer,
+                        peer.raft(),
+                        peers,
+                        Runnable::run,
+                        why -> {},
+                        ClusterIdentity.inMemory(peer.id(), "")));
             }
             Await.until(
                     "a leader",
@@ -68,7 +75,8 @@ final class SlowFirstElectionIT {
                 StoreLimits.DEFAULT,
                 InstantSource.system(),
                 new SlowVotes(),
-                null);
+                null,
+                RaftSettings.safeLeaderLease(Duration.ofSeconds(2)));
     }
 
     private static final class SlowVotes implements Interference, ServerInterceptor {
