@@ -52,6 +52,7 @@ class FastPathProperties {
             }
         }
         assertScannedAlike(":token 1, :fence 2, :token 3");
+        assertScannedAlike(":exception 1, :resent \"redirect\", :index \"7\"");
     }
 
     private static void assertScannedAlike(String fields) throws IOException {

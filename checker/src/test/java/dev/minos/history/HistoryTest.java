@@ -175,6 +175,6 @@ class HistoryTest {
         }
         assertEquals(all.size() + 1, values.size());
         assertEquals(values.intern(Set.of(3L, 2L, 1L)), values.intern(Set.of(1L, 2L, 3L)));
-        assertEquals(values.intern(1), values.internLong(1));
+        assertEquals(values.intern(1), values.intern(1L));
     }
 }

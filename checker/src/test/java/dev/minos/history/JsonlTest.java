@@ -87,20 +87,15 @@ class JsonlTest {
     }
 
     @Test
-    void aCompletionOfSomethingElseIsRefused() {
+    void aCompletionForAnotherKeyIsRefused() {
         String invoked = """
             {"process":1,"type":"invoke","f":"write","key":"k","value":"a"}
             {"process":2,"type":"invoke","f":"cas","key":"k","value":["a","b"]}
             """;
-        refused(invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"other\"}", ":3: ", "for key other");
         refused(
-                invoked + "{\"process\":1,\"type\":\"fail\",\"f\":\"write\",\"key\":\"k\",\"value\":\"b\"}",
+                invoked + "{\"process\":1,\"type\":\"ok\",\"f\":\"write\",\"key\":\"other\"}",
                 ":3: ",
-                "has the value a");
-        refused(
-                invoked + "{\"process\":2,\"type\":\"ok\",\"f\":\"cas\",\"key\":\"k\",\"value\":[\"a\",\"c\"]}",
-                ":3: ",
-                "has the value [a, b]");
+                "for key \"other\"");
     }
 
     private void refused(String text, String... words) {
@@ -259,10 +254,10 @@ class JsonlTest {
                 "{\"process\":1,\"type\":\"invoke\",\"f\":\"read\"      | expected a JSON object",
                 "[1,2]                                                  | expected a JSON object",
                 "{\"process\":1,\"type\":\"begin\",\"f\":\"read\"}      | expected \"type\"",
-                "{\"process\":1,\"type\":\"invoke\"}                    | expected a field \"f\"",
-                "{\"type\":\"invoke\",\"f\":\"read\"}                   | expected a field \"process\"",
-                "{\"process\":1.5,\"type\":\"invoke\",\"f\":\"read\"}   | expected a field \"process\"",
-                "{\"process\":\"2\",\"type\":\"invoke\",\"f\":\"read\"} | process must be a number",
+                "{\"process\":1,\"type\":\"invoke\"}                    | expected an \"f\"",
+                "{\"type\":\"invoke\",\"f\":\"read\"}                   | expected a \"process\"",
+                "{\"process\":1.5,\"type\":\"invoke\",\"f\":\"read\"}   | expected \"process\" between 0",
+                "{\"process\":\"c\",\"type\":\"invoke\",\"f\":\"read\"} | process must be a number",
                 "{\"process\":-1,\"type\":\"invoke\",\"f\":\"read\"}    | expected \"process\" between 0",
                 "{\"process\":1,\"type\":\"invoke\",\"f\":\"read\",\"time\":\"soon\"} | whole number",
                 "{\"process\":1,\"type\":\"ok\",\"f\":\"read\"}         | no open invocation",

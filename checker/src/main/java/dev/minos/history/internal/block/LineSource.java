@@ -14,13 +14,9 @@ public final class LineSource<T> {
 
     /** Takes apart lines of the usual shape, on any one thread at a time. */
     public interface LineScanner<T> {
-        /**
-         * Null leaves the line to the general parser.
-         *
-         * @param slot counts the results within a block, from 0; the earlier result for a slot may be reused
-         */
+        /** Null leaves the line to the general parser. */
         @Nullable
-        T scan(byte[] bytes, int from, int to, int slot);
+        T scan(byte[] bytes, int from, int to);
     }
 
     private final Blocks<T> blocks;
@@ -30,13 +26,12 @@ public final class LineSource<T> {
 
     public LineSource(InputStream in, BlockOptions options, Supplier<LineScanner<T>> scanners) {
         blocks = new Blocks<>(in, (byte) '\n', LONGEST_LINE, options.blockBytes(), () -> {
-            LineScanner<T> scanner = options.scans() ? scanners.get() : (bytes, from, to, slot) -> null;
+            LineScanner<T> scanner = options.scans() ? scanners.get() : (bytes, from, to) -> null;
             return (bytes, length, found) -> split(bytes, length, scanner, found);
         });
     }
 
     private static <T> void split(byte[] bytes, int length, LineScanner<T> scanner, Block<T> found) {
-        int slot = 0;
         for (int start = 0; start < length; ) {
             int end = ByteSearch.indexOf(bytes, start, length, '\n');
             // Files that were concatenated have a byte order mark at the start of each.
@@ -46,9 +41,7 @@ public final class LineSource<T> {
                     && bytes[start + 2] == (byte) 0xbf;
             int from = marked ? start + 3 : start;
             int to = end > from && bytes[end - 1] == '\r' ? end - 1 : end;
-            T record = scanner.scan(bytes, from, to, slot);
-            found.add(from, to, record);
-            slot += record == null ? 0 : 1;
+            found.add(from, to, scanner.scan(bytes, from, to));
             start = end + 1;
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A history under construction. {@link dev.minos.history.HistoryBuilder} is its public face and documents the events;
- * the file readers also write to its columns and tables directly, without making an object for each value. One thread.
+ * the file readers also write to its columns and tables directly. One thread.
  */
 public final class HistoryDraft {
     /** Number of {@link Operation#MISMATCH} among the errors. */
@@ -268,8 +268,8 @@ public final class HistoryDraft {
         }
     }
 
-    /** Adds an invocation; what else is known of it goes straight into the row's columns. */
-    public int open(int process, short f, int key, int argument) {
+    /** Adds an invocation and gives its row. */
+    private int open(int process, short f, int key, int argument) {
         int state = processes.get(process);
         if (state == RETIRED) {
             throw new IllegalArgumentException("an invocation by process " + process
@@ -291,7 +291,7 @@ public final class HistoryDraft {
     }
 
     /** Adds a completion and gives the row of its operation. */
-    public int close(int process, Outcome outcome) {
+    private int close(int process, Outcome outcome) {
         int row = processes.get(process);
         if (row < 0) {
             throw new IllegalArgumentException("a completion by process " + process + ", which has no open invocation");

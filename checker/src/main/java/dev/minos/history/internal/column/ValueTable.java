@@ -132,11 +132,6 @@ public final class ValueTable {
         return Objects.equals(Values.canonical(value), get(id));
     }
 
-    /** Whether {@code id} is the number of the string whose UTF-8 bytes are {@code buffer[from, to)}. */
-    public boolean holdsString(int id, byte[] buffer, int from, int to) {
-        return holds(id, ValueCodec.STRING, buffer, from, to);
-    }
-
     /** What is in the table now, for other threads, while the writer goes on. */
     public ValueTable frozen() {
         return new ValueTable(this);
@@ -215,12 +210,7 @@ public final class ValueTable {
         return sorted;
     }
 
-    /** Interns the string whose UTF-8 bytes are {@code buffer[from, to)}. */
-    public int internString(byte[] buffer, int from, int to) {
-        return intern(ValueCodec.STRING, buffer, from, to);
-    }
-
-    public int internLong(long value) {
+    private int internLong(long value) {
         LONGS.set(scratch, 0, value);
         return intern(ValueCodec.LONG, scratch, 0, 8);
     }

@@ -15,7 +15,7 @@ public final class Words {
     private final @Nullable Word[] slots = new Word[256];
 
     /** The word in {@code bytes[from, to)}, which are printable ASCII. */
-    Word of(byte[] bytes, int from, int to) {
+    public Word of(byte[] bytes, int from, int to) {
         if (to - from > LONGEST) {
             return create(text(bytes, from, to), 0, 0);
         }

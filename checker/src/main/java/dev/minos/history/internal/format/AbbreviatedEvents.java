@@ -85,7 +85,7 @@ public final class AbbreviatedEvents {
     }
 
     private static boolean isInvocation(Raw event) {
-        return JepsenEvents.name(event.type).equals("invoke");
+        return JepsenEvents.name(event.type).equalsIgnoreCase("invoke");
     }
 
     private static Raw invocationOf(Raw completion) {

@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.EdnText;
+import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.ScannedInput;
@@ -25,29 +26,18 @@ public final class EdnHistoryReader {
     private final RecordReader text;
     private final EdnReader edn;
     private final JepsenEvents events;
-    private final Dialect dialect;
+    private final Format format;
     private final FieldMapping mapping;
 
-    /** Whose maps they are. */
-    public enum Dialect {
-        JEPSEN,
-        /** {@code get}, {@code put} and {@code append} on a {@code :key}. */
-        PORCUPINE
-    }
-
+    /** The format is {@link Format#JEPSEN_EDN} or {@link Format#PORCUPINE_KV}. */
     public EdnHistoryReader(
-            InputStream in, ReadOptions reading, Dialect dialect, BlockOptions options, FieldMapping mapping) {
+            InputStream in, ReadOptions reading, Format format, BlockOptions options, FieldMapping mapping) {
         this.mapping = mapping;
-        this.dialect = dialect;
+        this.format = format;
         input = new ScannedInput<>(in, '}', options, EdnEventScanner::new);
         text = new RecordReader(input);
         edn = new EdnReader(text);
-        events = new JepsenEvents(
-                reading,
-                dialect == Dialect.PORCUPINE
-                        ? JepsenEvents.KeyField.ALWAYS_THE_KEY
-                        : JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN,
-                mapping);
+        events = new JepsenEvents(reading, format, mapping);
     }
 
     public HistoryDraft read() throws IOException {
@@ -86,7 +76,7 @@ public final class EdnHistoryReader {
                     edn.line() == line ? problem : problem + " (in the event that starts on line " + line + ")");
         }
         HistoryDraft draft = events.build();
-        if (dialect == Dialect.PORCUPINE) {
+        if (format == Format.PORCUPINE_KV) {
             draft.traits.add(HistoryDraft.Trait.ANY_SPELLING);
         }
         return draft;

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -126,12 +125,6 @@ public final class FormatDetection {
         } catch (IOException | IllegalArgumentException longerThanTheSample) {
             return false;
         }
-    }
-
-    /** Whether JSON events have their keys in their values, as those converted from Jepsen do. */
-    public boolean hasKeysInValues() {
-        return !sample.contains("\"key\"")
-                && (first.get("value") instanceof List<?> || first.get("process") instanceof String);
     }
 
     /** Why the file cannot be read, when {@link #format} is null. */

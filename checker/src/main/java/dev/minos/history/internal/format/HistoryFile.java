@@ -173,7 +173,6 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     }
 
     HistoryDraft parse(FieldMapping mapping, LongConsumer bytesRead) throws IOException {
-        ReadOptions.Keys keys = options.forFile(file).keys();
         try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
             FormatDetection content = new FormatDetection(TextInput.sample(in));
             Format format = options.format() == null ? content.format() : options.format();
@@ -184,9 +183,6 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
             }
             if (format == null) {
                 throw new HistoryFormatException(file.toString(), 1, content.problem());
-            }
-            if (format == Format.JSONL && keys == ReadOptions.Keys.INDEPENDENT && content.hasKeysInValues()) {
-                format = Format.JSON;
             }
             return read(format, in, file.toString(), options.forFile(file), blocks, mapping);
         } catch (ZipException | EOFException e) {
@@ -226,11 +222,8 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         }
         try {
             HistoryDraft draft = switch (format) {
-                case JSONL -> new JsonlReader(in, file, reading, blocks).read();
-                case PORCUPINE_KV ->
-                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.PORCUPINE, blocks, mapping).read();
-                case JEPSEN_EDN ->
-                    new EdnHistoryReader(in, reading, EdnHistoryReader.Dialect.JEPSEN, blocks, mapping).read();
+                case JSONL -> new JsonlReader(in, reading, blocks).read();
+                case JEPSEN_EDN, PORCUPINE_KV -> new EdnHistoryReader(in, reading, format, blocks, mapping).read();
                 case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, reading, format, blocks).read();
                 case JSON -> new JsonHistoryReader(in, reading, blocks, mapping).read();
                 case CSV ->

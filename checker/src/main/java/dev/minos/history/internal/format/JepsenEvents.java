@@ -1,6 +1,7 @@
 package dev.minos.history.internal.format;
 
 import dev.minos.history.EdnText;
+import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of Jepsen's formats, old and new, into operations. One thread, one file.
+ * Turns events into operations, by Jepsen's rules and whatever their syntax. One thread, one file.
  *
  * <ul>
  *   <li>The argument is taken from the invocation: old logs overwrite it in the completion ({@code :info :write
@@ -40,13 +41,19 @@ public final class JepsenEvents {
     static final String FENCE = "fenc";
 
     /** It marks the final assign of a Kafka test. */
-    public static final String SEEK = "seek-to-beginning?";
+    private static final String SEEK = "seek-to-beginning?";
+
+    /** The fields that have a meaning in an event. */
+    public static final Set<String> FIELDS = Set.of(
+            "index", "time", "process", "type", "f", "key", "value", "mode", "node", "version", "error", "actual",
+            "final?", "token", "resent", SEEK);
 
     private static final Set<String> QUERIES = Set.of(Operation.READ, "dequeue");
     private static final String TIMED_OUT = "timed-out";
 
     private final HistoryDraft to = new HistoryDraft();
 
+    private final boolean isJson;
     private final ReadOptions.Keys keys;
     private final @Nullable TimeUnit timeUnit;
     private final @Nullable KeyFields keyFields;
@@ -59,12 +66,6 @@ public final class JepsenEvents {
 
     /** Not null if the first event of a client is an abbreviated transaction. */
     private @Nullable AbbreviatedEvents abbreviated;
-
-    /** What an event's field {@code key} means in a format. */
-    enum KeyField {
-        ALWAYS_THE_KEY,
-        MAYBE_THE_TESTS_OWN
-    }
 
     /** One event; what its map or line holds. */
     static final class Raw {
@@ -98,6 +99,9 @@ public final class JepsenEvents {
         @Nullable
         Object actual;
 
+        @Nullable
+        String resent;
+
         boolean actualKnown;
         boolean isFinal;
         boolean hasIgnoredFields;
@@ -129,6 +133,7 @@ public final class JepsenEvents {
                 case "err" -> error = error == null ? content : error;
                 case "node" -> node = scalar(content);
                 case "mode" -> mode = scalar(content);
+                case "resent" -> resent = content instanceof String causes ? causes : null;
                 case "time" -> time = content;
                 case "index" -> index = content instanceof Long n && n == n.intValue() ? n.intValue() : -1;
                 case "version" -> version = content instanceof Long n ? n : -1;
@@ -150,12 +155,21 @@ public final class JepsenEvents {
         }
     }
 
-    JepsenEvents(ReadOptions reading, KeyField keyField, FieldMapping mapping) {
+    JepsenEvents(ReadOptions reading, Format format, FieldMapping mapping) {
         this.mapping = mapping;
         byTime = mapping.has("order") ? new TimeOrder() : null;
         keys = reading.keys();
         timeUnit = reading.timeUnit();
-        keyFields = keyField == KeyField.MAYBE_THE_TESTS_OWN ? new KeyFields(to) : null;
+        keyFields = format == Format.JEPSEN_EDN ? new KeyFields(to) : null;
+        isJson = format == Format.JSON || format == Format.JSONL;
+    }
+
+    void note(String sentence) {
+        to.note(sentence);
+    }
+
+    boolean hasKeysInValues() {
+        return !keyInValue.isEmpty();
     }
 
     HistoryDraft build() {
@@ -177,7 +191,7 @@ public final class JepsenEvents {
     }
 
     private long nanos(Raw raw) {
-        return nanos(raw.time, timeUnit, "a number as :time");
+        return nanos(raw.time, timeUnit, isJson ? "a whole number as \"time\"" : "a number as :time");
     }
 
     /** The time of an event. Without a unit, a whole number is in nanoseconds, and a fraction gives -1 (unknown). */
@@ -198,7 +212,7 @@ public final class JepsenEvents {
     }
 
     /** The time of an event in its own unit; -1 if it has none. */
-    static double clock(@Nullable Object time) {
+    private static double clock(@Nullable Object time) {
         return time instanceof Number number ? number.doubleValue() : (double) nanos(time, null, "a number as :time");
     }
 
@@ -207,9 +221,6 @@ public final class JepsenEvents {
     }
 
     void add(Raw raw) {
-        if (!isType(name(raw.type)) && isType(name(raw.type).toLowerCase(Locale.ROOT))) {
-            raw.type = name(raw.type).toLowerCase(Locale.ROOT);
-        }
         if (byTime != null) {
             byTime.add(raw);
             return;
@@ -228,41 +239,55 @@ public final class JepsenEvents {
 
     private void addInFull(Raw raw) {
         to.line(raw.line);
-        String type = name(raw.type);
+        String type = type(raw);
         String f = raw.f == null ? null : name(raw.f);
-        if (!isType(type)) {
-            throw new IllegalArgumentException(
-                    "expected :type to be :invoke, :ok, :fail or :info, not " + brief(raw.type));
-        }
         if (raw.process == null) {
-            throw new IllegalArgumentException("expected a :process");
+            throw new IllegalArgumentException("expected a " + term("process"));
         }
-        if (!(raw.process instanceof Long process)) {
+        if (!(raw.process instanceof Number)) {
             if (f != null && Functions.isOfClient(f, type)) {
                 throw new IllegalArgumentException(
-                        "a :" + f + " by process " + brief(raw.process) + "; a client's process must be a number");
+                        "a " + term(f) + " by process " + brief(raw.process) + "; a client's process must be a number");
             }
             int index = raw.index < 0 ? to.events() : raw.index;
             to.at(nanos(raw)).event(index, name(raw.process), type, f == null ? "" : f, raw.value);
             return;
         }
-        if (process < 0 || process > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("expected :process between 0 and 2^31-1, not " + process);
+        if (!(raw.process instanceof Long process) || process < 0 || process > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "expected " + term("process") + " between 0 and 2^31-1, not " + raw.process);
         }
         if (f == null) {
-            throw new IllegalArgumentException("expected an :f with the function, such as :read or :write");
+            throw new IllegalArgumentException("expected an " + term("f") + " with the function, such as "
+                    + term("read") + " or " + term("write"));
         }
-        if (type.equals("invoke")) {
+        boolean invokes = type.equals("invoke");
+        if (invokes) {
             invoke(process.intValue(), f, raw);
         }
         to.columns.hasIgnoredFields |= raw.hasIgnoredFields || (raw.expected != null && !mapping.has("expected"));
-        to.clock(type.equals("invoke") ? 0 : 1, abbreviated == null ? clock(raw.time) : -1);
+        to.clock(invokes ? 0 : 1, abbreviated == null ? clock(raw.time) : -1);
         if (raw.isFinal) {
             to.markFinal(process.intValue());
         }
-        if (!type.equals("invoke")) {
+        if (!invokes) {
             complete(process.intValue(), f, type, raw);
         }
+    }
+
+    /** The type of an event in lower case. */
+    private String type(Raw raw) {
+        String written = name(raw.type);
+        if (isType(written)) {
+            return written;
+        }
+        String type = written.toLowerCase(Locale.ROOT);
+        if (!isType(type)) {
+            throw new IllegalArgumentException(
+                    "expected " + term("type") + " to be " + term("invoke") + ", " + term("ok") + ", " + term("fail")
+                            + " or " + term("info") + (raw.type == null ? "" : ", not " + brief(raw.type)));
+        }
+        return type;
     }
 
     private void invoke(int process, String f, Raw raw) {
@@ -298,8 +323,8 @@ public final class JepsenEvents {
     private void complete(int process, String f, String type, Raw raw) {
         int open = to.openRow(process);
         if (open >= 0 && to.columns.f.get(open) != to.functions.id(f)) {
-            throw new IllegalArgumentException("a completion of :" + f + " by process " + process
-                    + ", whose open operation is a :" + to.functions.all().get(to.columns.f.get(open)));
+            throw new IllegalArgumentException("a completion of " + term(f) + " by process " + process
+                    + ", whose open operation is a " + term(to.functions.all().get(to.columns.f.get(open))));
         }
         Object value = raw.value;
         if (open >= 0 && keyInValue.get(open)) {
@@ -327,6 +352,9 @@ public final class JepsenEvents {
             to.refuse(process);
         } else {
             to.fail(process, error);
+        }
+        if (raw.resent != null) {
+            to.columns.resent.set(open, to.errors.intern(raw.resent));
         }
         if (raw.actualKnown && !type.equals("ok")) {
             to.columns.actual.set(open, to.values.intern(raw.actual));
@@ -382,6 +410,11 @@ public final class JepsenEvents {
         Object argument = to.values.get(to.columns.argument.get(row));
         int expected = to.columns.expected.get(row);
         return expected == History.NONE ? argument : Arrays.asList(to.values.get(expected), argument);
+    }
+
+    /** A name as the file's syntax spells it. */
+    private String term(String name) {
+        return isJson ? '"' + name + '"' : ":" + name;
     }
 
     private static String brief(@Nullable Object value) {

@@ -53,8 +53,7 @@ public final class JepsenLineReader {
     /** The format is {@link Format#JEPSEN_TXT} or {@link Format#JEPSEN_LOG}. */
     public JepsenLineReader(InputStream in, ReadOptions reading, Format format, BlockOptions options) {
         this.format = format;
-        events = new JepsenEvents(
-                reading, JepsenEvents.KeyField.ALWAYS_THE_KEY, new FieldMapping(List.of(), reading.keys()));
+        events = new JepsenEvents(reading, format, new FieldMapping(List.of(), reading.keys()));
         lines = new LineSource<>(in, options, () -> new JepsenLineScanner(format));
     }
 

@@ -27,7 +27,7 @@ final class JepsenLineScanner implements LineSource.LineScanner<JepsenEvents.Raw
     }
 
     @Override
-    public JepsenEvents.@Nullable Raw scan(byte[] line, int from, int to, int slot) {
+    public JepsenEvents.@Nullable Raw scan(byte[] line, int from, int to) {
         int type = firstKeyword(line, from, to);
         if (type < 0 || to - from > LONGEST_LINE) {
             return null;

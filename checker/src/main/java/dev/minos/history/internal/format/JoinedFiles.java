@@ -59,9 +59,7 @@ final class JoinedFiles {
         mapping = source.mapping();
         events = new JepsenEvents(
                 source.options().forFile(source.file()),
-                format == Format.JEPSEN_EDN
-                        ? JepsenEvents.KeyField.MAYBE_THE_TESTS_OWN
-                        : JepsenEvents.KeyField.ALWAYS_THE_KEY,
+                format,
                 new FieldMapping(List.of("order=time"), source.options().keys()));
     }
 

@@ -127,7 +127,8 @@ public final class Json {
         return Collections.unmodifiableList(list);
     }
 
-    private Map<String, @Nullable Object> map() throws IOException {
+    /** The object at whose opening brace the parser stands. */
+    Map<String, @Nullable Object> map() throws IOException {
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();

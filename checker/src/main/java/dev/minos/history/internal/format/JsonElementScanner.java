@@ -2,31 +2,28 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.block.Block;
 import dev.minos.history.internal.block.ByteSearch;
-import dev.minos.history.internal.block.LineSource;
 
 /**
- * The fast path of {@link JsonHistoryReader}: finds the objects of an array that follow a comma, and that {@link JsonLine}
- * can scan. One thread at a time.
+ * The fast path of {@link JsonHistoryReader}: finds the objects of an array that follow a comma, and that {@link
+ * JsonEventScanner} can scan. One thread at a time.
  */
 final class JsonElementScanner implements Block.Scanner<JsonElementScanner.Scanned> {
     /** An object on one line, and the line ends before it. */
-    record Scanned(JsonLine fields, int lineEnds) {}
+    record Scanned(JepsenEvents.Raw raw, int lineEnds) {}
 
-    private final LineSource.LineScanner<JsonLine> objects = JsonLine.scanner();
+    private final JsonEventScanner objects = new JsonEventScanner();
     private int lineEnds;
 
     @Override
     public void scan(byte[] bytes, int length, Block<Scanned> found) {
-        int slot = 0;
         for (int from = 0, to; from < length; from = to) {
             to = ByteSearch.indexOf(bytes, from, length, '}') + 1;
             lineEnds = 0;
             int comma = skipBlanks(bytes, from, length);
             if (to <= length && bytes[comma] == ',') {
-                JsonLine fields = objects.scan(bytes, skipBlanks(bytes, comma + 1, length), to, slot);
-                if (fields != null) {
-                    found.add(from, to, new Scanned(fields, lineEnds));
-                    slot++;
+                JepsenEvents.Raw raw = objects.scan(bytes, skipBlanks(bytes, comma + 1, length), to);
+                if (raw != null) {
+                    found.add(from, to, new Scanned(raw, lineEnds));
                 }
             }
         }

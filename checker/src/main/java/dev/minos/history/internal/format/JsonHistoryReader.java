@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.ScannedInput;
@@ -52,7 +53,7 @@ public final class JsonHistoryReader {
         input = new ScannedInput<>(in, '}', options, JsonElementScanner::new);
         text = new RecordReader(input);
         parser = Json.lenientParser(text);
-        events = new JepsenEvents(reading, JepsenEvents.KeyField.ALWAYS_THE_KEY, mapping);
+        events = new JepsenEvents(reading, Format.JSON, mapping);
     }
 
     /** Whether an object is a whole operation: it has a start time, and is neither an invocation nor a nemesis event. */
@@ -103,15 +104,9 @@ public final class JsonHistoryReader {
         long parsedLines = parser.currentLocation().getLineNr();
         for (var scanned = input.take(); scanned != null; scanned = input.take()) {
             linesScanned += scanned.lineEnds();
-            JepsenEvents.Raw raw = new JepsenEvents.Raw(parsedLines + linesScanned);
-            raw.hasIgnoredFields = scanned.fields().kind(JsonLine.IGNORED) != JsonLine.ABSENT;
+            JepsenEvents.Raw raw = scanned.raw();
+            raw.line = parsedLines + linesScanned;
             try {
-                for (int field = 0; field < JsonLine.NAMES.size(); field++) {
-                    if (scanned.fields().kind(field) != JsonLine.ABSENT) {
-                        String name = JsonLine.NAMES.get(field);
-                        raw.put(name, tidied(name, scanned.fields().object(field)));
-                    }
-                }
                 addEvent(raw);
             } catch (IllegalArgumentException e) {
                 throw new BadInput(raw.line, String.valueOf(e.getMessage()));
@@ -178,7 +173,7 @@ public final class JsonHistoryReader {
     }
 
     /** Home-made recorders pad names, and print 64-bit numbers as text. Values stay as they are. */
-    private static @Nullable Object tidied(String name, @Nullable Object value) {
+    static @Nullable Object tidied(String name, @Nullable Object value) {
         if (!(value instanceof String || value instanceof Double)) {
             return value;
         }

@@ -51,7 +51,7 @@ public final class PlumeReader {
     private final Map<List<Long>, Transaction> bySessionAndId = new HashMap<>();
 
     public PlumeReader(InputStream in, BlockOptions options) {
-        lines = new LineSource<>(in, options, () -> (bytes, from, end, slot) -> null);
+        lines = new LineSource<>(in, options, () -> (bytes, from, end) -> null);
     }
 
     static boolean recognizes(String sample) {

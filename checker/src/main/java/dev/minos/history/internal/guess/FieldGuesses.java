@@ -4,7 +4,6 @@ import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.JepsenEvents;
-import dev.minos.history.internal.format.JsonLine;
 import dev.minos.history.internal.format.OutcomeWords;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
@@ -153,8 +152,7 @@ final class FieldGuesses {
                 free.remove(field);
             }
         }
-        free.removeIf(
-                field -> !invoke.isEmpty() && (JsonLine.NAMES.contains(field) || field.equals(JepsenEvents.SEEK)));
+        free.removeIf(field -> !invoke.isEmpty() && JepsenEvents.FIELDS.contains(field));
     }
 
     private String invocationWord(String field) {

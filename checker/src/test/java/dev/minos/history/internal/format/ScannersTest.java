@@ -42,7 +42,7 @@ class ScannersTest {
     @Test
     void jsonLinesAreScannedEvenWithFieldsOfTheirOwn() throws IOException {
         assertScanned(
-                JsonLine.scanner(),
+                new JsonEventScanner(),
                 "{\"process\":3,\"request-id\":\"r7\",\"type\":\"invoke\",\"f\":\"cas\",\"value\":[null,\"a\"]}\n");
     }
 

@@ -1,0 +1,199 @@
+package dev.minos.history.internal.format;
+
+import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.block.LineSource;
+import dev.minos.history.internal.column.PackedSteps;
+import dev.minos.history.internal.column.StepScanner;
+import dev.minos.history.internal.edn.Words;
+import dev.minos.history.internal.format.JepsenEvents.Raw;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fast path for JSON events in the shape that recorders write: flat, on one line, in ASCII and without escapes. Any
+ * other goes to Jackson, which also says what is wrong with it. {@code FastPathProperties} holds that they agree. One thread
+ * at a time.
+ */
+final class JsonEventScanner implements LineSource.LineScanner<Raw> {
+    /** The result for a value that is left to Jackson. */
+    private static final Object UNUSUAL = new Object();
+
+    private static final long NO_NUMBER = Long.MIN_VALUE;
+
+    /** No event is shorter, and scanning shorter lines would take many times their size in memory. */
+    private static final int SHORTEST_EVENT = 24;
+
+    /** So many digits always fit a long. */
+    private static final int MOST_DIGITS = 18;
+
+    private static final long INDEX = packed("index");
+    private static final long TIME = packed("time");
+    private static final long PROCESS = packed("process");
+    private static final long TYPE = packed("type");
+    private static final long F = packed("f");
+    private static final long KEY = packed("key");
+    private static final long VALUE = packed("value");
+    private static final long MODE = packed("mode");
+    private static final long NODE = packed("node");
+
+    private final Words words = new Words();
+    private final StepScanner steps = new StepScanner(StepScanner.Syntax.JSON);
+    private byte[] buffer = new byte[0];
+    private int at;
+    private int end;
+    private boolean hasMergedField;
+
+    @Override
+    public @Nullable Raw scan(byte[] line, int from, int to) {
+        buffer = line;
+        at = from;
+        end = to;
+        hasMergedField = false;
+        if (to - from < SHORTEST_EVENT || !take('{')) {
+            return null;
+        }
+        Raw raw = new Raw(0);
+        do {
+            if (peek() != '"' || !field(raw)) {
+                return null;
+            }
+        } while (take(','));
+        return take('}') && peek() < 0 ? raw : null;
+    }
+
+    /** A short name and its closing quote as one number, which is compared faster than a string. */
+    private static long packed(String name) {
+        return ByteSearch.word((name + '"').getBytes(StandardCharsets.US_ASCII), 0, name.length() + 1);
+    }
+
+    /** Consumes a name and its content; false if either is unusual. */
+    private boolean field(Raw raw) {
+        int from = at + 1;
+        long word = from + 8 <= end ? ByteSearch.word(buffer, from) : ByteSearch.word(buffer, from, end - from);
+        int letters = ByteSearch.leadingLetters(word);
+        long name = letters < 8 ? word & -1L >>> 56 - 8 * letters : 0;
+        int close = name >>> 8 * letters == '"' ? from + letters : ByteSearch.endOfPlainText(buffer, from, end);
+        at = close + 1;
+        if (close == end || buffer[close] != '"' || !take(':')) {
+            return false;
+        }
+        if (name == INDEX) {
+            long index = whole();
+            raw.index = (int) index;
+            return raw.index == index;
+        } else if (name == TIME) {
+            return (raw.time = number()) != UNUSUAL;
+        } else if (name == PROCESS) {
+            return (raw.process = number()) != UNUSUAL;
+        } else if (name == TYPE) {
+            return (raw.type = word()) instanceof String type && JepsenEvents.isType(type);
+        } else if (name == F) {
+            return (raw.f = word()) != UNUSUAL;
+        } else if (name == KEY) {
+            return (raw.key = scalar()) != UNUSUAL;
+        } else if (name == VALUE) {
+            return (raw.value = value()) != UNUSUAL;
+        } else if (name == MODE) {
+            return (raw.mode = word()) != UNUSUAL;
+        } else if (name == NODE) {
+            return (raw.node = word()) != UNUSUAL;
+        }
+        return other(words.of(buffer, from, close).name(), scalar(), raw);
+    }
+
+    private boolean other(String field, @Nullable Object content, Raw raw) {
+        // These are merged with an earlier value, whereas the general path keeps only a name's last one.
+        if (field.startsWith("err") || field.startsWith(JepsenEvents.FENCE) || field.equals("token")) {
+            if (hasMergedField) {
+                return false;
+            }
+            hasMergedField = true;
+        }
+        raw.put(field, JsonHistoryReader.tidied(field, content));
+        return content != UNUSUAL;
+    }
+
+    /** A scalar, a list of two scalars, or the steps of a transaction. */
+    private @Nullable Object value() {
+        if (peek() != '[') {
+            return scalar();
+        }
+        int from = at++;
+        if (peek() == '[') {
+            PackedSteps packed = steps.scan(buffer, from, end);
+            at = steps.position();
+            return packed == null || steps.lineEnds() > 0 ? UNUSUAL : packed;
+        }
+        Object first = scalar();
+        Object second = first != UNUSUAL && take(',') ? scalar() : UNUSUAL;
+        return second != UNUSUAL && take(']') ? Arrays.asList(first, second) : UNUSUAL;
+    }
+
+    /** Like {@link #scalar}, for a string that many events repeat. */
+    private @Nullable Object word() {
+        if (peek() != '"') {
+            return scalar();
+        }
+        int from = at + 1;
+        return skipString() ? words.of(buffer, from, at - 1).name() : UNUSUAL;
+    }
+
+    /** The caller requires a comma or a bracket after it. */
+    private @Nullable Object scalar() {
+        int first = peek();
+        int from = at + 1;
+        if (first == '"') {
+            return skipString() ? new String(buffer, from, at - 1 - from, StandardCharsets.ISO_8859_1) : UNUSUAL;
+        }
+        if (first == 'n' && at + 4 <= end && buffer[at + 1] == 'u' && buffer[at + 2] == 'l' && buffer[at + 3] == 'l') {
+            at += 4;
+            return null;
+        }
+        return number();
+    }
+
+    private boolean skipString() {
+        int close = ByteSearch.endOfPlainText(buffer, at + 1, end);
+        at = close + 1;
+        return close < end && buffer[close] == '"';
+    }
+
+    private Object number() {
+        long number = whole();
+        return number == NO_NUMBER ? UNUSUAL : (Object) number;
+    }
+
+    private long whole() {
+        byte[] b = buffer;
+        boolean negative = peek() == '-';
+        int from = negative ? at + 1 : at;
+        int i = from;
+        long number = 0;
+        for (int digit; i < end && (digit = b[i] - '0') >= 0 && digit <= 9; i++) {
+            number = number * 10 + digit;
+        }
+        at = i;
+        if (i == from || i - from > MOST_DIGITS || (i - from > 1 && b[from] == '0')) {
+            return NO_NUMBER;
+        }
+        return negative ? -number : number;
+    }
+
+    private boolean take(char c) {
+        boolean found = peek() == c;
+        at += found ? 1 : 0;
+        return found;
+    }
+
+    /** Skips spaces, and returns the next byte; -1 at the end. */
+    private int peek() {
+        for (int i = at; i < end; i++) {
+            if (buffer[i] != ' ') {
+                at = i;
+                return buffer[i] & 0xff;
+            }
+        }
+        return -1;
+    }
+}
