@@ -35,7 +35,7 @@ import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
-import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -233,7 +233,7 @@ public final class ScenarioRun {
                 facts.clock().getAsLong() / 1_000_000));
         return new FinishedRun.Circumstances(
                 Liveness.Rule.of(facts.scenario(), system),
-                Promises.of(system.capabilities(), Set.of()),
+                StoreTraits.of(system).promises(),
                 conditions,
                 outages,
                 source.map(FigureSource::latencyWarning).orElse(null),

@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
+import dev.minos.system.internal.spi.TraitNames;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +35,8 @@ final class FixedSizeFittingTest {
             """);
 
     private static Fitting on(int nodes, Capability... capabilities) {
-        return new Fitting(ReadMode.STANDARD, Set.of(capabilities), Set.of(), nodes);
+        return new Fitting(
+                ReadMode.STANDARD, TraitNames.parse(ReadMode.STANDARD, Set.of(capabilities)), Set.of(), nodes);
     }
 
     private static List<String> faults(Scenario scenario) {

@@ -8,8 +8,10 @@ import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
-import dev.minos.system.internal.spi.TransactionClaims;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,12 +54,12 @@ final class TransactionClaimsTest {
             for (String name : List.of("read_only", role.text())) {
                 for (Guarantee claim : Guarantee.values()) {
                     List<ReadMode> modes = List.of(new ReadMode(name, Guarantee.LINEARIZABLE, role), other);
-                    TransactionClaims claims = new TransactionClaims(Set.of(TransactionClaims.of(name, claim)));
-                    List<ReadMode> seen = claims.applyTo(modes, Set.of(Capability.TRANSACTIONS));
+                    StoreTraits claims = new StoreTraits(Set.of(), Promises.DEFAULT, Map.of(name, claim), null);
+                    List<ReadMode> seen = claims.modesFor(modes, Set.of(Capability.TRANSACTIONS));
 
                     assertEquals(claim, seen.get(0).guarantee());
                     assertEquals(other, seen.get(1));
-                    assertEquals(modes, claims.applyTo(modes, Set.of(Capability.CAS)));
+                    assertEquals(modes, claims.modesFor(modes, Set.of(Capability.CAS)));
                 }
             }
         }

@@ -22,6 +22,8 @@ import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.compose.Layout;
+import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.system.internal.spi.TraitNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Not API. A described store whose nodes are the containers of a Compose project. */
 public final class ComposedSystem extends ComposeSystem implements DescribedCluster {
     private final SystemDescription description;
+    private final StoreTraits traits;
     private final Set<Capability> capabilities;
     private final Connector connector;
     private final StoreAccess access;
@@ -43,7 +46,8 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     public ComposedSystem(SystemDescription description, Site site) throws IOException {
         super(site);
         this.description = description;
-        this.capabilities = site.layout().restricted(description.capabilities(), line -> {});
+        this.traits = site.layout().restricted(description.traits().store(), line -> {});
+        this.capabilities = TraitNames.of(traits);
         Nodes containers = new Containers(site.directory().toAbsolutePath(), site.layout());
         this.connector = description.driver().connect(containers);
         this.statuses = description.statuses(connector, containers);
@@ -80,6 +84,11 @@ public final class ComposedSystem extends ComposeSystem implements DescribedClus
     @Override
     public Set<Capability> capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public StoreTraits traits() {
+        return traits;
     }
 
     @Override

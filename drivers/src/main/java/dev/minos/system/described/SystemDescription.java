@@ -25,6 +25,8 @@ import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.SecondBuild;
 import dev.minos.system.described.internal.launch.Statuses;
 import dev.minos.system.described.internal.launch.Surroundings;
+import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.system.internal.spi.TraitNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -55,6 +57,7 @@ public final class SystemDescription {
     private final List<WriteMode> writeModes;
     private final Checks checks;
     private final List<Port> ports;
+    private final StoreTraits store;
     private final Set<Capability> capabilities;
     private final LogRules log;
     private final String text;
@@ -71,7 +74,7 @@ public final class SystemDescription {
             List<WriteMode> writeModes,
             Checks checks,
             List<Port> ports,
-            Set<Capability> capabilities,
+            StoreTraits store,
             LogRules log,
             String text) {
         this.name = name;
@@ -85,7 +88,8 @@ public final class SystemDescription {
         this.writeModes = List.copyOf(writeModes);
         this.checks = checks;
         this.ports = List.copyOf(ports);
-        this.capabilities = Set.copyOf(capabilities);
+        this.store = store;
+        this.capabilities = TraitNames.of(store);
         this.log = log;
         this.text = text;
     }
@@ -185,6 +189,7 @@ public final class SystemDescription {
         return driver.modes();
     }
 
+    /** As a class would declare them, with names for its promises and limits. */
     public Set<Capability> capabilities() {
         return capabilities;
     }
@@ -205,7 +210,7 @@ public final class SystemDescription {
 
     /** Not API. */
     public Traits traits() {
-        Set<Capability> inCompose = new HashSet<>(capabilities);
+        Set<Capability> inCompose = new HashSet<>(store.capabilities());
         operations.forEach((word, operation) -> {
             if (!operation.worksInCompose()) {
                 inCompose.remove(Capability.ofOperation(word));
@@ -221,7 +226,8 @@ public final class SystemDescription {
                         .filter(one -> one.undo() != null)
                         .map(one -> one.fault().operation())
                         .collect(Collectors.toSet()),
-                inCompose,
+                store,
+                store.with(inCompose),
                 usual == null ? null : usual.min(),
                 launch == null ? null : launch.election().tick(),
                 launch == null ? "" : launch.text(),

@@ -21,6 +21,7 @@ import dev.minos.system.described.internal.file.PromiseReader;
 import dev.minos.system.described.internal.file.WriteModeReader;
 import dev.minos.system.described.internal.launch.Launch;
 import dev.minos.system.described.internal.launch.Placeholders;
+import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -87,7 +88,8 @@ public final class SystemFile {
                 .findFirst()
                 .orElse(0);
         Driver driver = kind.read(yaml, node);
-        Set<Capability> capabilities = new HashSet<>(CapabilityReader.capabilities(yaml, driver));
+        StoreTraits traits = CapabilityReader.traits(yaml, driver);
+        Set<Capability> capabilities = new HashSet<>(traits.capabilities());
         Map<String, Operation> operations = Operation.read(yaml, node, capabilities);
         operations.keySet().forEach(operation -> capabilities.add(Capability.ofOperation(operation)));
         return new SystemDescription(
@@ -104,7 +106,7 @@ public final class SystemFile {
                 WriteModeReader.modes(yaml, kind, node),
                 LaunchReader.checks(yaml, node.placeholders()),
                 node.ports(),
-                capabilities,
+                traits.with(capabilities),
                 yaml.has("log") ? LogReader.log(yaml.map("log")) : LogRules.general(),
                 text);
     }

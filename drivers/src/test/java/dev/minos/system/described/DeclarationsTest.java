@@ -56,7 +56,7 @@ final class DeclarationsTest {
         for (String name : List.of("etcd", "nats")) {
             SystemDescription system = ShippedSystems.named(name).orElseThrow();
             assertTrue(system.capabilities().contains(Capability.MEMBERSHIP));
-            assertEquals(name.equals("etcd"), system.traits().inCompose().contains(Capability.MEMBERSHIP));
+            assertEquals(name.equals("etcd"), system.traits().inCompose().has(Capability.MEMBERSHIP));
         }
     }
 

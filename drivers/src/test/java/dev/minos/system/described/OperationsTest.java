@@ -265,7 +265,7 @@ final class OperationsTest {
         assertTrue(system.capabilities().contains(Capability.ofOperation("b")));
         assertEquals(
                 Set.of(Capability.LEADER, Capability.ofOperation("a")),
-                system.traits().inCompose());
+                system.traits().inCompose().capabilities());
     }
 
     @ParameterizedTest

@@ -5,7 +5,6 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.fit.FaultSupport;
-import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.hosts.HostsFile;
@@ -14,6 +13,7 @@ import dev.minos.system.internal.compose.ContainerFaults;
 import dev.minos.system.internal.compose.Engine;
 import dev.minos.system.internal.compose.Layout;
 import dev.minos.system.internal.compose.Roles;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ public record ComposeProject(
     static final String NODE = "--compose-nodes=";
 
     /** A store in containers: how its services are recognised, what it offers there, and how it is asked. */
-    public record Contents(Layout.Store known, Set<Capability> capabilities, Maker maker) {}
+    public record Contents(Layout.Store known, StoreTraits traits, Maker maker) {}
 
     public interface Maker {
         ComposeSystem make(ComposeSystem.Site site) throws IOException;
@@ -67,8 +67,7 @@ public record ComposeProject(
         SystemDescription description = place.store().description();
         told.accept((description == null ? Places.MINOS : description.name()) + ": " + layout);
         if (description != null) {
-            contents =
-                    new Contents(contents.known(), layout.restricted(contents.capabilities(), told), contents.maker());
+            contents = new Contents(contents.known(), layout.restricted(contents.traits(), told), contents.maker());
         }
         List<String> arguments = Stream.concat(
                         files.stream().map(file -> FILE + file.toAbsolutePath()),
@@ -101,9 +100,7 @@ public record ComposeProject(
         SystemDescription description = store.description();
         return new Fitting(
                 store.fitting().readModes(),
-                description == null
-                        ? contents.capabilities()
-                        : FaultSupport.restricted(contents.capabilities(), description.log()),
+                description == null ? contents.traits() : FaultSupport.restricted(contents.traits(), description.log()),
                 Set.of(),
                 layout.nodes().size());
     }

@@ -34,7 +34,7 @@ public final class Places {
             return inFile(UnusableException.unlessReadable(Path.of(words)));
         }
         if (words.contains(".") && !words.contains("/") && !words.endsWith(".json")) {
-            return new LocalProcesses(new Store.Own(words, factory(words)));
+            return new LocalProcesses(ofClass(words));
         }
         List<String> known = new ArrayList<>(List.of(MINOS));
         known.addAll(ShippedSystems.names());
@@ -116,16 +116,17 @@ public final class Places {
         return NodeProgram.isIn(yaml) ? of(NodeProgram.read(yaml)) : of(SystemFile.read(file));
     }
 
-    private static SystemFactory factory(String name) {
+    private static Store ofClass(String name) {
         try {
             SystemFactory factory = Class.forName(name)
                     .asSubclass(SystemFactory.class)
                     .getDeclaredConstructor()
                     .newInstance();
-            if (new Fitting(factory).readModes().isEmpty()) {
+            Fitting fitting = new Fitting(factory);
+            if (fitting.readModes().isEmpty()) {
                 throw new UnusableException(name + " declares no read mode: override readModes().");
             }
-            return factory;
+            return new Store.Own(name, factory, fitting);
         } catch (ClassNotFoundException e) {
             throw new UnusableException("There is no class " + name + " on the class path; set MINOS_CLASSPATH.");
         } catch (ClassCastException e) {

@@ -9,7 +9,6 @@ import dev.minos.scenario.internal.failure.Hazards;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.fit.FaultOmission;
 import dev.minos.scenario.internal.fit.FaultSupport;
-import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -29,7 +28,7 @@ final class Promised {
     /** @throws Fitting.UnfitException if the scenario exists for a fault that is beyond the promises */
     static Scenario within(Scenario scenario, Place place, Consumer<String> told) {
         Hazards hazards = new Hazards(
-                Promises.of(place.fitting().capabilities(), scenario.holdTo()),
+                place.fitting().traits().promises().heldTo(scenario.holdTo()),
                 place.fixedNodes() > 0 ? place.fixedNodes() : scenario.nodes());
         Set<Hazard> beyond = EnumSet.noneOf(Hazard.class);
         Set<String> lines = new LinkedHashSet<>();

@@ -14,6 +14,7 @@ import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,8 +54,8 @@ public record SearchedPlace(
     }
 
     @Override
-    public Set<Capability> capabilities() {
-        return place.fitting().capabilities();
+    public StoreTraits traits() {
+        return place.fitting().traits();
     }
 
     @Override
@@ -126,6 +127,6 @@ public record SearchedPlace(
 
     @Override
     public Promises promises() {
-        return Promises.of(capabilities(), holdTo);
+        return traits().promises().heldTo(holdTo);
     }
 }

@@ -24,6 +24,7 @@ import dev.minos.system.internal.minos.ComposedMinos;
 import dev.minos.system.internal.minos.Priming;
 import dev.minos.system.internal.minos.SafeLease;
 import dev.minos.system.internal.spi.DeclaredSystem;
+import dev.minos.system.internal.spi.TraitNames;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ public interface Store {
         public ComposeProject.Contents inContainers(List<String> nodes) {
             return new ComposeProject.Contents(
                     new Layout.Store(Places.MINOS, Map.of("http", 8080), nodes),
-                    ComposedMinos.CAPABILITIES,
+                    TraitNames.parse(FACTORY.readModes(), ComposedMinos.CAPABILITIES),
                     ComposedMinos::new);
         }
     }
@@ -134,7 +135,7 @@ public interface Store {
         public Fitting fitting() {
             return new Fitting(
                     description.readModes(),
-                    FaultSupport.restricted(description.capabilities(), description.log()),
+                    FaultSupport.restricted(description.traits().store(), description.log()),
                     description.options(),
                     description.nodes());
         }
@@ -156,12 +157,7 @@ public interface Store {
     }
 
     /** A store that its user's own class starts and asks. */
-    record Own(String name, SystemFactory factory) implements Store {
-        @Override
-        public Fitting fitting() {
-            return new Fitting(factory);
-        }
-
+    record Own(String name, SystemFactory factory, Fitting fitting) implements Store {
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
             Files.writeString(directory.systemClass(), name + "\n");

@@ -32,7 +32,7 @@ record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consu
         try (ComposeSystem system = contents.maker().make(new ComposeSystem.Site(engine, layout, logs, told))) {
             try {
                 system.start(PATIENCE);
-                if (!contents.capabilities().contains(Capability.LEADER)) {
+                if (!contents.traits().has(Capability.LEADER)) {
                     told.accept("warning: They serve, but name no leader. Check that they are one cluster.");
                 }
                 return nodes;

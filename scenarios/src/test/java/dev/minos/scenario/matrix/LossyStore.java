@@ -16,6 +16,7 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Simulated;
+import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class LossyStore extends InProcessSystem implements Simulated, BoundedLag 
         super("lossy", 3);
         this.toReplicate = toReplicate;
         capabilities.addAll(kind.needs());
-        capabilities.addAll(promises.restrictions());
+        capabilities.addAll(TraitNames.of(promises));
     }
 
     /** After the failover, one read also returns a value that was never written. */

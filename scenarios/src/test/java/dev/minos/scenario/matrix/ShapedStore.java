@@ -14,6 +14,7 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Simulated;
+import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import dev.minos.testing.Await;
 import java.time.Duration;
@@ -173,7 +174,7 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
 
     @Override
     public Set<Capability> capabilities() {
-        Set<Capability> all = new HashSet<>(promises.restrictions());
+        Set<Capability> all = new HashSet<>(TraitNames.of(promises));
         if (shape.isSharded()) {
             all.add(Capability.SHARDED);
         }

@@ -29,6 +29,7 @@ import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Proxy;
@@ -63,13 +64,12 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
 
     final long restartMillis;
 
-    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable set
-    private final Set<Capability> capabilities;
+    @SuppressWarnings("ImmutableEnumChecker") // a record of unmodifiable collections
+    private final StoreTraits traits;
 
     SimulatedStore(long restartMillis, Promises promises, Capability... others) {
         this.restartMillis = restartMillis;
-        capabilities = Stream.concat(promises.restrictions().stream(), Stream.of(others))
-                .collect(Collectors.toUnmodifiableSet());
+        traits = new StoreTraits(Set.of(others), promises, Map.of(), null);
     }
 
     /** The same with a fixed number of nodes. A proxy, because an enum cannot be extended. */
@@ -197,8 +197,8 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
     }
 
     @Override
-    public Set<Capability> capabilities() {
-        return capabilities;
+    public StoreTraits traits() {
+        return traits;
     }
 
     @Override
@@ -240,12 +240,12 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
     public @Nullable String obstacle(Fault fault) {
         return FaultSupport.obstacle(
                 fault,
-                Stream.concat(capabilities.stream(), Stream.of(Capability.ofOperation("compact")))
+                Stream.concat(capabilities().stream(), Stream.of(Capability.ofOperation("compact")))
                         .collect(Collectors.toSet()));
     }
 
     @Override
     public @Nullable String obstacle(Trigger trigger) {
-        return FaultSupport.obstacle(trigger, capabilities);
+        return FaultSupport.obstacle(trigger, capabilities());
     }
 }

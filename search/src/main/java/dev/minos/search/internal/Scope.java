@@ -308,7 +308,7 @@ public final class Scope {
     boolean admits(Scenario scenario) {
         List<String> verbs = faultNames();
         return repertoire.sizes().contains(scenario.nodes())
-                && Promises.of(system.capabilities(), scenario.holdTo()).equals(system.promises())
+                && system.traits().promises().heldTo(scenario.holdTo()).equals(system.promises())
                 && new Hazards(system.promises(), scenario.nodes()).of(scenario).isEmpty()
                 && (crashRules().isStrict()
                         || scenario.faults().stream().map(Fault::line).noneMatch(CrashRecord::isStrict))

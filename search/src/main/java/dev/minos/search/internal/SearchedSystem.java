@@ -7,6 +7,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,11 +27,15 @@ public interface SearchedSystem {
     /** Returns whether Minos carries the messages of its nodes, whose names then count from {@code n0} instead of {@code n1}. */
     boolean carriesMessages();
 
-    Set<Capability> capabilities();
+    StoreTraits traits();
+
+    default Set<Capability> capabilities() {
+        return traits().capabilities();
+    }
 
     /** Its own, and what the user holds it to. */
     default Promises promises() {
-        return Promises.of(capabilities(), Set.of());
+        return traits().promises();
     }
 
     /** The services beside the nodes that take part in choosing a leader, by their names in faults. */

@@ -36,7 +36,10 @@ import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.FinishedEpisode;
 import dev.minos.search.internal.finding.SearchRecord;
 import dev.minos.system.Capability;
+import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.system.internal.spi.TraitNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +62,11 @@ final class EpisodesTest {
     /** Supports every fault, and is never started. */
     private record Store(List<Integer> sizes, Set<Capability> capabilities, List<String> services)
             implements SearchedSystem, ScenarioRun.Systems {
+        @Override
+        public StoreTraits traits() {
+            return TraitNames.parse(ReadMode.STANDARD, capabilities);
+        }
+
         @Override
         public ScenarioRun.Systems systems() {
             return this;

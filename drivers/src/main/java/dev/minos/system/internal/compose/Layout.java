@@ -1,10 +1,10 @@
 package dev.minos.system.internal.compose;
 
 import dev.minos.fault.internal.kind.Services;
-import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.Roles.Part;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;
+import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.ArrayList;
@@ -157,24 +157,23 @@ public final class Layout {
                 : Product.named(port).login(List.of(part(provider.id()).startup()));
     }
 
-    /** A system's capabilities without the promises that this project's settings give up, each of which is told. */
-    public Set<Capability> restricted(Set<Capability> declared, Consumer<String> told) {
-        Set<Capability> all = new HashSet<>(declared);
+    /** A store's traits without the promises that this project's settings give up, each of which is told. */
+    public StoreTraits restricted(StoreTraits declared, Consumer<String> told) {
+        Set<Hazard> survives = new HashSet<>(declared.stated().survives());
         shown("volatile").ifPresent(why -> {
-            all.addAll(new Promises(true, Promises.A_MINORITY, Set.of(Hazard.FAILOVER)).restrictions());
+            survives.retainAll(Set.of(Hazard.FAILOVER));
             told.accept("writes need not survive a crash, because " + why + " (--hold-to crash tests that)");
         });
         int size = nodes().size();
-        boolean isSmall =
-                size > 1 && size <= 2 * Promises.of(declared, Set.of()).tolerates();
+        boolean isSmall = size > 1 && size <= 2 * declared.promises().tolerates();
         boolean lacksSentinels = !companions().isEmpty() && companions().size() < size;
-        Optional<String> few = Optional.of("the project has too few " + (isSmall ? "nodes" : "Sentinels"));
-        (isSmall || lacksSentinels ? few : shown("fragile").filter(why -> size > 1)).ifPresent(why -> {
-            all.addAll(new Promises(true, 0, Promises.DEFAULT.survives()).restrictions());
-            told.accept(
-                    "the store need only serve with all nodes, because " + why + " (--hold-to majority tests more)");
-        });
-        return Set.copyOf(all);
+        Optional<String> needsAll = isSmall || lacksSentinels
+                ? Optional.of("the project has too few " + (isSmall ? "nodes" : "Sentinels"))
+                : shown("fragile").filter(why -> size > 1);
+        needsAll.ifPresent(why -> told.accept(
+                "the store need only serve with all nodes, because " + why + " (--hold-to majority tests more)"));
+        int tolerates = needsAll.isPresent() ? 0 : declared.stated().tolerates();
+        return declared.with(new Promises(declared.stated().failsOver(), tolerates, survives));
     }
 
     private Optional<String> shown(String key) {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,8 +198,9 @@ class RolesTest {
             throws IOException {
         Layout layout = recognize(services.replace('~', '\n'));
 
-        Promises promises = Promises.of(
-                layout.restricted(ShippedSystems.named(system).orElseThrow().capabilities(), line -> {}), Set.of());
+        Promises promises = layout.restricted(
+                        ShippedSystems.named(system).orElseThrow().traits().store(), line -> {})
+                .promises();
 
         assertEquals(survivesCrash, promises.survives().contains(Promises.Hazard.CRASH));
         assertEquals(quorum, promises.quorum(layout.nodes().size()));

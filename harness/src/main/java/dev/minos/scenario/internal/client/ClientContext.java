@@ -18,7 +18,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.TransactionClaims;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -78,8 +78,8 @@ public abstract class ClientContext implements WorkloadRun {
             Duration settleWithin,
             int writeOnceInterval,
             OtherReads otherReads) {
-        this.workload = workload.on(new TransactionClaims(system.capabilities())
-                .applyTo(system.readModes(), workload.kind().needs()));
+        this.workload = workload.on(StoreTraits.of(system)
+                .modesFor(system.readModes(), workload.kind().needs()));
         this.system = system;
         this.recorder = recorder;
         this.state = state;

@@ -8,10 +8,12 @@ import dev.minos.scenario.internal.state.RangeState;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.ValueSize;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -61,7 +63,8 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
 
     /** Tries growing values on a healthy cluster. Once it is stopped, the sizes that were accepted so far are the limits. */
     public static ValueLimits find(SystemUnderTest system, BooleanSupplier isStopped) throws InterruptedException {
-        Set<Capability> offered = system.capabilities();
+        StoreTraits traits = StoreTraits.of(system);
+        Set<Capability> offered = traits.capabilities();
         Map<Way, Integer> found = new EnumMap<>(Way.class);
         Map<Way, Integer> harmful = new EnumMap<>(Way.class);
         try (RoundTrip trip = new RoundTrip(system)) {
@@ -73,9 +76,7 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
                 };
                 found.put(
                         way,
-                        isOffered && harmful.isEmpty()
-                                ? limit(trip, way, stated(offered, way), harmful, isStopped)
-                                : 0);
+                        isOffered && harmful.isEmpty() ? limit(trip, way, stated(traits, way), harmful, isStopped) : 0);
             }
         }
         return new ValueLimits(offered, found, harmful);
@@ -121,20 +122,16 @@ public record ValueLimits(Set<Capability> capabilities, Map<Way, Integer> bytes,
     }
 
     /** The largest {@code value-size} of the workload within the limit that a system states, if it states one. */
-    public static int stated(Set<Capability> capabilities, Workload workload) {
-        Use use = Use.of(workload, capabilities);
-        int stated = stated(capabilities, use.way);
+    public static int stated(StoreTraits traits, Workload workload) {
+        Use use = Use.of(workload, traits.capabilities());
+        int stated = stated(traits, use.way);
         return stated == UNSTATED ? stated : use.share(stated);
     }
 
-    private static int stated(Set<Capability> capabilities, Way way) {
+    private static int stated(StoreTraits traits, Way way) {
         // Our nodes take the expected value of a compare-and-set in the head of the request, which has 64 KiB.
         int own = way == Way.CAS ? 60 << 10 : 1 << 20;
-        return capabilities.stream()
-                .filter(one -> one.name().startsWith(ValueSize.LIMIT))
-                .mapToInt(one -> ValueSize.bytes(one.name().substring(ValueSize.LIMIT.length())))
-                .min()
-                .orElse(capabilities.contains(Capability.MINOS_NODE) ? own : UNSTATED);
+        return Objects.requireNonNullElse(traits.maxValueBytes(), traits.has(Capability.MINOS_NODE) ? own : UNSTATED);
     }
 
     /** A store that refuses or interprets the values would look broken. One that damages only large values is broken. */

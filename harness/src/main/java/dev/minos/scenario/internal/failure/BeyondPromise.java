@@ -47,7 +47,7 @@ public record BeyondPromise(Scenario scenario, Promises declared, int nodes) {
         }
         String remark =
                 told.isEmpty() ? "" : "These faults are beyond the promise: " + String.join(", and ", told) + ".";
-        List<Note> excuses = hazards(Promises.of(declared.restrictions(), scenario.holdTo()), run).stream()
+        List<Note> excuses = hazards(declared.heldTo(scenario.holdTo()), run).stream()
                 .filter(hazards::contains)
                 .map(hazard -> Effect.FACT.of(Clause.Kind.BEYOND_PROMISE.saying(hazard.disclaimer())))
                 .toList();

@@ -9,7 +9,7 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.TransactionClaims;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -23,8 +23,8 @@ public record RunFacts(
         Scenario scenario, ScenarioRun.Setup setup, RunDirectory directory, Instant started, LongSupplier clock) {
     /** The same facts with the read modes that the system declares, each with clients of its own. */
     public RunFacts on(SystemUnderTest system) {
-        List<ReadMode> modes = new TransactionClaims(system.capabilities())
-                .applyTo(system.readModes(), scenario.workload().kind().needs());
+        List<ReadMode> modes = StoreTraits.of(system)
+                .modesFor(system.readModes(), scenario.workload().kind().needs());
         Scenario bound = ScenarioBuilder.of(
                 scenario,
                 draft -> draft.workload = ModeClients.separate(

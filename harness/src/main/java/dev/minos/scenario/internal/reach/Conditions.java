@@ -16,6 +16,7 @@ import dev.minos.scenario.internal.verdict.Vacuity;
 import dev.minos.system.Capability;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -57,7 +58,7 @@ public final class Conditions {
     /** @param isOver whether the run's outcome is settled, so that nothing is worth waiting for */
     public Conditions(Scenario scenario, SystemUnderTest system, Situations situations, BooleanSupplier isOver) {
         this.scenario = scenario;
-        this.promises = Promises.of(system.capabilities(), scenario.holdTo());
+        this.promises = StoreTraits.of(system).promises().heldTo(scenario.holdTo());
         this.system = system;
         this.situations = situations;
         this.isOver = isOver;

@@ -10,14 +10,13 @@ import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +56,8 @@ final class RunProcesses implements AutoCloseable {
             supervisor.start(
                     new Supervisor.Store(
                             system::members,
-                            Promises.of(system.capabilities(), Set.of())
+                            StoreTraits.of(system)
+                                    .promises()
                                     .quorum(system.nodes().size()),
                             system.logRules().allowed().stream()
                                     .flatMap(allowed -> allowed.faults().stream())

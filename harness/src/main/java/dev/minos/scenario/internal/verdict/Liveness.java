@@ -12,6 +12,7 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class Liveness {
 
         /** Of an external cluster whose faults it does not control, Minos cannot know whether a majority was healthy. */
         public static Rule of(Scenario scenario, SystemUnderTest system) {
-            Promises promises = Promises.of(system.capabilities(), scenario.holdTo());
+            Promises promises = StoreTraits.of(system).promises().heldTo(scenario.holdTo());
             return system.isExternal() && !scenario.breaks()
                     ? new Rule(TrafficKinds.served(scenario, 1), SHORTEST_OUTAGE, false, promises)
                     : new Rule(

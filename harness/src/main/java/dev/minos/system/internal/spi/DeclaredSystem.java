@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /** A cluster that reports its factory's read modes and capabilities, so that a class declares them only once. */
-public final class DeclaredSystem extends ForwardingSystem {
+public final class DeclaredSystem extends ForwardingSystem implements StoreTraits.Source {
     private final List<ReadMode> readModes;
     private final Set<Capability> capabilities;
+    private final StoreTraits traits;
 
     private DeclaredSystem(SystemUnderTest system, SystemFactory factory) {
         super(system);
@@ -18,6 +19,7 @@ public final class DeclaredSystem extends ForwardingSystem {
                 .map(mode -> withBoundOf(system, mode))
                 .toList();
         this.capabilities = Set.copyOf(factory.capabilities());
+        this.traits = TraitNames.parse(readModes, capabilities);
     }
 
     /** A staleness bound may depend on node options, which only the cluster knows. */
@@ -43,6 +45,11 @@ public final class DeclaredSystem extends ForwardingSystem {
     @Override
     public Set<Capability> capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public StoreTraits traits() {
+        return traits;
     }
 
     @Override

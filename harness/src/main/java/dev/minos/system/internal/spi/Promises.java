@@ -1,16 +1,13 @@
 package dev.minos.system.internal.spi;
 
-import dev.minos.system.Capability;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * When a store must serve, and what its acknowledged writes survive. A system declares them among its capabilities, as
- * restrictions of the default.
+ * When a store must serve, and what its acknowledged writes survive.
  *
  * @param failsOver whether another node takes over from a lost leader
  * @param tolerates how many nodes may be away while it serves, or {@link #A_MINORITY}
@@ -24,8 +21,6 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives, b
     public static final List<String> DEMANDS = Stream.concat(
                     Stream.of(Hazard.values()).map(Hazard::text), Stream.of(MAJORITY))
             .toList();
-
-    private static final String TOLERATES = "tolerates-";
 
     /** What may cost acknowledged writes. */
     public enum Hazard {
@@ -42,10 +37,6 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives, b
         public String disclaimer() {
             return "the store does not promise that acknowledged writes survive a " + text().replace('-', ' ');
         }
-
-        private Capability restriction() {
-            return new Capability("loses-in-" + text());
-        }
     }
 
     public Promises {
@@ -57,38 +48,15 @@ public record Promises(boolean failsOver, int tolerates, Set<Hazard> survives, b
     }
 
     /** @param demands those of {@link #DEMANDS} that count as promised too */
-    public static Promises of(Set<Capability> capabilities, Set<String> demands) {
-        Set<Hazard> survives = EnumSet.allOf(Hazard.class);
-        survives.removeIf(hazard -> capabilities.contains(hazard.restriction()) && !demands.contains(hazard.text()));
+    public Promises heldTo(Set<String> demands) {
+        Set<Hazard> held = EnumSet.allOf(Hazard.class);
+        held.removeIf(hazard -> !survives.contains(hazard) && !demands.contains(hazard.text()));
         if (demands.contains(Hazard.POWER_FAILURE.text())) {
-            survives.add(Hazard.CRASH);
+            held.add(Hazard.CRASH);
         }
-        boolean failsOver = !capabilities.contains(Capability.NO_FAILOVER);
-        int tolerates = capabilities.stream()
-                .map(Capability::name)
-                .filter(name -> name.matches(TOLERATES + "\\d{1,9}"))
-                .mapToInt(name -> Integer.parseInt(name.substring(TOLERATES.length())))
-                .min()
-                // Any node may be a leader that is not reported.
-                .orElse(failsOver || capabilities.contains(Capability.LEADER) ? A_MINORITY : 0);
         return demands.contains(MAJORITY)
-                ? new Promises(true, tolerates == 0 ? A_MINORITY : tolerates, survives, true)
-                : new Promises(failsOver, tolerates, survives);
-    }
-
-    /** What {@link #of} reads back. */
-    public Set<Capability> restrictions() {
-        Set<Capability> all = new HashSet<>();
-        Stream.of(Hazard.values())
-                .filter(hazard -> !survives.contains(hazard))
-                .forEach(hazard -> all.add(hazard.restriction()));
-        if (!failsOver) {
-            all.add(Capability.NO_FAILOVER);
-        }
-        if (tolerates != A_MINORITY) {
-            all.add(new Capability(TOLERATES + tolerates));
-        }
-        return all;
+                ? new Promises(true, tolerates == 0 ? A_MINORITY : tolerates, held, true)
+                : new Promises(failsOver, tolerates, held, orMajority);
     }
 
     /** How many of so many nodes must be up and connected for service to be owed. */

@@ -19,9 +19,6 @@ public record ValueSize(int least, int most) {
     /** Values are stored as they are. */
     public static final ValueSize NONE = new ValueSize(0, 0);
 
-    /** With a number of bytes, the capability of a system that states its largest value. */
-    public static final String LIMIT = "max-value-";
-
     /** Begins the description that replaces a damaged value. */
     public static final String DAMAGED = "damaged value ";
 

@@ -11,7 +11,7 @@ final class PromisesTest {
         for (int nodes = 1; nodes <= 7; nodes++) {
             for (int tolerates = Promises.A_MINORITY; tolerates < nodes; tolerates++) {
                 Promises own = new Promises(true, tolerates, Set.of());
-                Promises held = Promises.of(own.restrictions(), Set.of(Promises.MAJORITY));
+                Promises held = own.heldTo(Set.of(Promises.MAJORITY));
                 assertEquals(Math.min(own.quorum(nodes), nodes / 2 + 1), held.quorum(nodes), nodes + " nodes, " + own);
             }
         }

@@ -1,17 +1,24 @@
 package dev.minos.scenario.internal.fit;
 
 import dev.minos.scenario.Expectation;
+import dev.minos.scenario.Fitting;
+import dev.minos.scenario.Fitting.UnfitException;
 import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.claim.Claims;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
 import dev.minos.system.ReadMode.Role;
+import dev.minos.system.internal.minos.SafeLease;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Decides what is expected of each of a system's modes. An expectation of a mode that the scenario names stays as it is
@@ -23,8 +30,56 @@ import java.util.function.Consumer;
  */
 public record Expectations(
         ModeMapping mapping, boolean knowsViolations, boolean hasSafeLease, Consumer<String> leftOut) {
-    /** By the system's names. */
-    public Map<String, Expectation> decide() {
+    /** What is expected of the modes of the adapted workload, by the system's names. */
+    public static Map<String, Expectation> of(
+            Fitting system, ModeMapping mapping, Workload workload, Set<String> leftOut) {
+        Scenario scenario = mapping.scenario();
+        // Transactions in that mode do not check their reads when they commit.
+        boolean hasSafeLease = system.traits().has(SafeLease.CAPABILITY)
+                && !workload.kind().needs().contains(Capability.TRANSACTIONS)
+                && SafeLease.holdsWith(scenario.nodeOptions());
+        Map<String, Expectation> expectations = new Expectations(
+                        mapping, !mapping.isBuiltIn() || system.hasMinosNodes(), hasSafeLease, leftOut::add)
+                .decide();
+        expectations.keySet().retainAll(workload.modes());
+        if (isStrict(scenario.expectations()) && !isStrict(expectations)) {
+            boolean isDeclaredWeak = mapping.modes().stream()
+                    .anyMatch(mode -> !ReadMode.STANDARD.contains(mode) && expectations.containsKey(mode.name()));
+            // A search still finds lost writes, invented values, crashes and replicas that differ.
+            if (!isDeclaredWeak && !scenario.generated()) {
+                throw new UnfitException(scenario.name()
+                        + " would have no expectation: none of its reads is in a mode that claims linearizability");
+            }
+            boolean isClaimDecided = Claims.decidesReadAfterWrite(workload)
+                    && mapping.modes().stream()
+                            .anyMatch(mode -> mode.guarantee() == Guarantee.READ_AFTER_WRITE
+                                    && expectations.containsKey(mode.name()));
+            if (!isClaimDecided) {
+                leftOut.add("a mode that must be linearizable (violations are reported and do not fail the run)");
+            }
+        }
+        return expectations;
+    }
+
+    /** A run that stops at a violation also stops at one of a mode that is strict only by its claim. */
+    public static Set<String> stopAt(ModeMapping mapping, Map<String, Expectation> expectations) {
+        Set<String> written = mapping.scenario().stopAt();
+        Set<String> stopAt = new HashSet<>();
+        written.stream().filter(mapping::applies).map(mapping::name).forEach(stopAt::add);
+        boolean isLost = stopAt.isEmpty();
+        Set<String> strictAsWritten = mapping.scenario().expectations().entrySet().stream()
+                .filter(entry -> entry.getValue().isStrict() && mapping.applies(entry.getKey()))
+                .map(entry -> mapping.name(entry.getKey()))
+                .collect(Collectors.toSet());
+        expectations.forEach((mode, expected) -> {
+            if (!written.isEmpty() && expected.isStrict() && (isLost || !strictAsWritten.contains(mode))) {
+                stopAt.add(mode);
+            }
+        });
+        return stopAt;
+    }
+
+    private Map<String, Expectation> decide() {
         Map<String, Expectation> decided = new LinkedHashMap<>();
         Map<String, Expectation> written = mapping.scenario().expectations();
         written.forEach((word, expected) -> {
@@ -44,7 +99,7 @@ public record Expectations(
         return decided;
     }
 
-    public static boolean isStrict(Map<String, Expectation> expectations) {
+    private static boolean isStrict(Map<String, Expectation> expectations) {
         return expectations.values().stream().anyMatch(Expectation::isStrict);
     }
 

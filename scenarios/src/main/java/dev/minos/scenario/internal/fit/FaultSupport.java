@@ -8,6 +8,7 @@ import dev.minos.fault.internal.kind.SnapshotReceipts;
 import dev.minos.fault.internal.kind.Targets;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +20,13 @@ public final class FaultSupport {
 
     private FaultSupport() {}
 
-    /** The capabilities, with the restriction that follows from the log rules. */
-    public static Set<Capability> restricted(Set<Capability> capabilities, LogRules log) {
-        Set<Capability> all = new HashSet<>(capabilities);
+    /** The traits, with the restriction that follows from the log rules. */
+    public static StoreTraits restricted(StoreTraits traits, LogRules log) {
+        Set<Capability> all = new HashSet<>(traits.capabilities());
         if (all.contains(Capability.SNAPSHOT_LOG) && !SnapshotReceipts.areShownBy(log.snapshots())) {
             all.add(NO_RECEIPTS);
         }
-        return all;
+        return traits.with(all);
     }
 
     /** Why a system with these capabilities cannot have a fault, as the rest of a sentence about it; null if it can. */

@@ -10,6 +10,7 @@ import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.system.internal.preflight.Probeable;
 import dev.minos.system.internal.spi.StartLimit;
+import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.WriteModes;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The part of a system that follows from its file and driver. An implementation adds how the nodes run and fail. */
-public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes, StartLimit {
+public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes, StartLimit, StoreTraits.Source {
     /** Not API. */
     StoreAccess access();
 
@@ -51,6 +52,11 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
     @Override
     default Set<Capability> capabilities() {
         return access().description().capabilities();
+    }
+
+    @Override
+    default StoreTraits traits() {
+        return access().description().traits().store();
     }
 
     @Override

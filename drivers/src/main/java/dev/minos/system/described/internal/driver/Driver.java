@@ -1,11 +1,13 @@
 package dev.minos.system.described.internal.driver;
 
 import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.system.Port;
 import dev.minos.system.ReadMode;
 import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.preflight.Preflight;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,11 @@ public interface Driver {
 
     /** What its requests provide, and {@link Capability#LEADER} if its status names the leader. */
     Set<Capability> capabilities();
+
+    /** What a mode claims for transactions, where that differs from its claim for single keys. */
+    default Map<String, Guarantee> transactionClaims() {
+        return Map.of();
+    }
 
     /** The requests that go to the node whose status says that it leads. */
     default Routing routing() {

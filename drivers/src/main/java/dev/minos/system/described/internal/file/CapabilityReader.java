@@ -4,6 +4,9 @@ import dev.minos.system.Capability;
 import dev.minos.system.described.internal.driver.Driver;
 import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.internal.spi.Logs;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
@@ -11,8 +14,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Reads {@code capabilities}. A file can claim only what its requests provide, and by default it claims all of that. */
+/** Reads a store's traits. A file can claim only what its requests provide, and by default it claims all of that. */
 public final class CapabilityReader {
     /** The capabilities that have a request of the same name. */
     public static final List<Capability> OF_REQUESTS = List.of(Capability.CAS, Capability.DELETE);
@@ -34,7 +38,7 @@ public final class CapabilityReader {
 
     private CapabilityReader() {}
 
-    public static Set<Capability> capabilities(YamlMap file, Driver driver) {
+    public static StoreTraits traits(YamlMap file, Driver driver) {
         Set<Capability> capabilities = new HashSet<>(driver.capabilities());
         if (file.has("leads")) {
             capabilities.add(Capability.LEADER);
@@ -54,28 +58,34 @@ public final class CapabilityReader {
         if (file.has("log") && file.map("log").has("snapshot")) {
             capabilities.add(Capability.SNAPSHOT_LOG);
         }
-        capabilities.addAll(PromiseReader.read(file).restrictions());
+        Promises promises = PromiseReader.read(file);
         if (PromiseReader.expiresByWallClock(file)) {
             capabilities.add(Capability.EXPIRES_BY_WALL_CLOCK);
         }
-        if (file.has(MAX_VALUE)) {
-            int bytes = ValueSize.bytes(file.text(MAX_VALUE));
-            if (bytes == 0) {
-                throw file.mistake(MAX_VALUE, "'" + MAX_VALUE + "' must be a size, such as 255 or 512KiB.");
-            }
-            capabilities.add(new Capability(ValueSize.LIMIT + bytes));
-        }
+        StoreTraits traits = new StoreTraits(capabilities, promises, driver.transactionClaims(), maxValue(file));
         if (file.has(KEY)) {
             List<String> names = file.texts(KEY);
             for (int i = 0; i < names.size(); i++) {
                 String name = names.get(i);
-                if (capabilities.stream().noneMatch(provided -> provided.name().equals(name))) {
+                if (TraitNames.of(traits).stream()
+                        .noneMatch(provided -> provided.name().equals(name))) {
                     throw file.mistake(KEY, i, whyNot(name, Drivers.of(file).name()));
                 }
             }
             capabilities.removeIf(capability -> OPTIONAL.contains(capability) && !names.contains(capability.name()));
         }
-        return Set.copyOf(capabilities);
+        return traits.with(capabilities);
+    }
+
+    private static @Nullable Integer maxValue(YamlMap file) {
+        if (!file.has(MAX_VALUE)) {
+            return null;
+        }
+        int bytes = ValueSize.bytes(file.text(MAX_VALUE));
+        if (bytes == 0) {
+            throw file.mistake(MAX_VALUE, "'" + MAX_VALUE + "' must be a size, such as 255 or 512KiB.");
+        }
+        return bytes;
     }
 
     private static String whyNot(String name, String driver) {

@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.file;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operations the store's own, each aimed at the role that its node must have, or else at {@code one}
  * @param undone the names of those that have an undo
- * @param inCompose the capabilities, without the operations that need nodes which the file's own command has started
+ * @param store what the store supports and promises
+ * @param inCompose the same without the operations that need nodes which the file's own command has started
  * @param electionTimeout the shortest of a node where the scenario sets none; null if the file does not declare it
  * @param tick the unit to which the store rounds an election timeout up; null if the file declares none
  * @param launch the templates that start a node, each beginning on a new line
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record Traits(
         List<AdminFault> operations,
         Set<String> undone,
-        Set<Capability> inCompose,
+        StoreTraits store,
+        StoreTraits inCompose,
         @Nullable Duration electionTimeout,
         @Nullable Duration tick,
         String launch,

@@ -1,6 +1,7 @@
 package dev.minos.system.described.internal.jdbc;
 
 import dev.minos.system.Capability;
+import dev.minos.system.Guarantee;
 import dev.minos.system.Port;
 import dev.minos.system.ReadMode;
 import dev.minos.system.described.internal.driver.Connector;
@@ -9,8 +10,8 @@ import dev.minos.system.described.internal.driver.Nodes;
 import dev.minos.system.described.internal.driver.Routing;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.preflight.Preflight;
-import dev.minos.system.internal.spi.TransactionClaims;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +40,6 @@ record JdbcDriver(
         Set<Capability> capabilities = new HashSet<>();
         if (transactions != null) {
             capabilities.add(Capability.TRANSACTIONS);
-            settings.forEach((name, mode) -> {
-                if (mode.claim() != null) {
-                    capabilities.add(TransactionClaims.of(name, mode.claim()));
-                }
-            });
         }
         if (requests == null) {
             capabilities.add(Capability.TRANSACTIONS_ONLY);
@@ -61,6 +57,17 @@ record JdbcDriver(
             capabilities.add(Capability.LEADER);
         }
         return capabilities;
+    }
+
+    @Override
+    public Map<String, Guarantee> transactionClaims() {
+        Map<String, Guarantee> claims = new HashMap<>();
+        settings.forEach((name, mode) -> {
+            if (transactions != null && mode.claim() != null) {
+                claims.put(name, mode.claim());
+            }
+        });
+        return claims;
     }
 
     @Override
