@@ -222,7 +222,7 @@ final class ArchitectureTest {
     void driversUseTheNodeOnlyForPemFiles() {
         assertNoneBetweenModules((from, to) -> MODULE_OF.get(from).equals("drivers")
                 && MODULE_OF.get(to).equals("kv-node")
-                && !to.getPackageName().equals("dev.minos.kv.internal.pem"));
+                && !to.getPackageName().equals("dev.minos.kv.pem"));
     }
 
     /** Public types keep their packages, so some packages span two modules and the compiler would allow this. */

@@ -1,7 +1,7 @@
 package dev.minos.system;
 
-import dev.minos.kv.internal.pem.PemFile;
-import dev.minos.kv.internal.pem.PemManagers;
+import dev.minos.kv.pem.PemFile;
+import dev.minos.kv.pem.PemManagers;
 import java.io.IOException;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;

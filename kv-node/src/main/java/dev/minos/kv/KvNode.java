@@ -1,13 +1,13 @@
 package dev.minos.kv;
 
-import dev.minos.kv.internal.startup.AddressChange;
-import dev.minos.kv.internal.startup.DataDirectory;
-import dev.minos.kv.internal.startup.ExitCode;
-import dev.minos.kv.internal.startup.Joining;
-import dev.minos.kv.internal.startup.NodeParts;
 import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftNode;
+import dev.minos.kv.startup.AddressChange;
+import dev.minos.kv.startup.DataDirectory;
+import dev.minos.kv.startup.ExitCode;
+import dev.minos.kv.startup.Joining;
+import dev.minos.kv.startup.NodeParts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.slf4j.Logger;

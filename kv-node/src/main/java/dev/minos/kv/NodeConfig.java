@@ -2,11 +2,11 @@ package dev.minos.kv;
 
 import dev.minos.kv.http.Limits;
 import dev.minos.kv.http.OnFollower;
-import dev.minos.kv.internal.startup.Security;
 import dev.minos.kv.raft.ConsistentReads;
 import dev.minos.kv.raft.Peer;
 import dev.minos.kv.raft.RaftSettings;
-import dev.minos.kv.raft.internal.group.PeerAddresses;
+import dev.minos.kv.raft.group.PeerAddresses;
+import dev.minos.kv.startup.Security;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.kv.store.StoreMemory;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package dev.minos.kv;
 
-import dev.minos.kv.internal.backup.BackupReader;
-import dev.minos.kv.internal.backup.InvalidBackupException;
-import dev.minos.kv.internal.startup.DataDirectory;
+import dev.minos.kv.backup.BackupReader;
+import dev.minos.kv.backup.InvalidBackupException;
 import dev.minos.kv.raft.GroupBackups;
 import dev.minos.kv.raft.Peer;
+import dev.minos.kv.startup.DataDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

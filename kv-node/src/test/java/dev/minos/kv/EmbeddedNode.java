@@ -1,9 +1,9 @@
 package dev.minos.kv;
 
 import dev.minos.kv.fixture.NodeRun;
-import dev.minos.kv.internal.startup.ExitCode;
 import dev.minos.kv.raft.Ending;
 import dev.minos.kv.raft.KvGroup;
+import dev.minos.kv.startup.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

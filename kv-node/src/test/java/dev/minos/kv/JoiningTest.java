@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.minos.kv.http.PeerHttp;
-import dev.minos.kv.internal.startup.ExitCode;
-import dev.minos.kv.internal.startup.Joining;
 import dev.minos.kv.raft.Peer;
+import dev.minos.kv.startup.ExitCode;
+import dev.minos.kv.startup.Joining;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

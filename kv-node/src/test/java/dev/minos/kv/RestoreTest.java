@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.internal.backup.BackupReader;
-import dev.minos.kv.internal.backup.BackupWriter;
-import dev.minos.kv.internal.backup.InvalidBackupException;
+import dev.minos.kv.backup.BackupReader;
+import dev.minos.kv.backup.BackupWriter;
+import dev.minos.kv.backup.InvalidBackupException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.TestCertificates;
-import dev.minos.kv.internal.startup.Security;
+import dev.minos.kv.startup.Security;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

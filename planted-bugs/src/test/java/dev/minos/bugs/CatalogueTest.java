@@ -72,12 +72,12 @@ final class CatalogueTest {
 
     @Test
     void aMethodThatIsNotThereIsAnError() throws IOException {
-        byte[] file = classFile("dev/minos/kv/raft/internal/read/ReadIndex");
-        Place gone = Place.of("dev.minos.kv.raft.internal.read.ReadIndex", "noSuchMethod", 1);
+        byte[] file = classFile("dev/minos/kv/raft/read/ReadIndex");
+        Place gone = Place.of("dev.minos.kv.raft.read.ReadIndex", "noSuchMethod", 1);
         String said = assertThrows(IllegalStateException.class, () -> gone.changed(file, Nothing.class))
                 .getMessage();
         assertEquals(
-                "dev.minos.kv.raft.internal.read.ReadIndex.noSuchMethod with 1 parameter was found 0 times, expected once",
+                "dev.minos.kv.raft.read.ReadIndex.noSuchMethod with 1 parameter was found 0 times, expected once",
                 said);
     }
 

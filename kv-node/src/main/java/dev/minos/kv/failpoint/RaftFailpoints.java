@@ -1,10 +1,5 @@
 package dev.minos.kv.failpoint;
 
-import dev.minos.kv.failpoint.internal.Failpoints;
-import dev.minos.kv.failpoint.internal.MessageFailpoints;
-import dev.minos.kv.failpoint.internal.Point;
-import dev.minos.kv.failpoint.internal.Rule;
-import dev.minos.kv.failpoint.internal.RuleServer;
 import dev.minos.kv.raft.Interference;
 import java.io.IOException;
 import java.io.UncheckedIOException;

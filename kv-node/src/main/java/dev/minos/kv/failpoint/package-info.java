@@ -3,7 +3,7 @@
  * is slow or broken, no election begins, the process exits in the middle of an operation. Only a node that was started
  * with {@code --failpoints} has any of it; nothing here is reached otherwise.
  *
- * <p>Start at {@link dev.minos.kv.failpoint.internal.Failpoints}; {@link dev.minos.kv.failpoint.internal.Rule} lists
+ * <p>Start at {@link dev.minos.kv.failpoint.Failpoints}; {@link dev.minos.kv.failpoint.Rule} lists
  * the possible rules.
  */
 @NullMarked

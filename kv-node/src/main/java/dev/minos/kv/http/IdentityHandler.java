@@ -1,14 +1,14 @@
 package dev.minos.kv.http;
 
-import dev.minos.kv.http.internal.handler.StatusHandler;
-import dev.minos.kv.http.internal.request.BadRequestException;
-import dev.minos.kv.http.internal.request.ServerJson;
-import dev.minos.kv.http.internal.response.Replies;
+import dev.minos.kv.cluster.ClusterRecord;
+import dev.minos.kv.cluster.Founding;
+import dev.minos.kv.http.handler.StatusHandler;
+import dev.minos.kv.http.request.BadRequestException;
+import dev.minos.kv.http.request.ServerJson;
+import dev.minos.kv.http.response.Replies;
 import dev.minos.kv.identity.Identities;
-import dev.minos.kv.internal.cluster.ClusterRecord;
-import dev.minos.kv.internal.cluster.Founding;
-import dev.minos.kv.internal.support.Reasons;
 import dev.minos.kv.raft.NodeStatus;
+import dev.minos.kv.support.Reasons;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
 import java.util.LinkedHashMap;

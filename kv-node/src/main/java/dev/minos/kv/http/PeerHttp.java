@@ -1,8 +1,8 @@
 package dev.minos.kv.http;
 
-import dev.minos.kv.http.internal.request.IdentityJson;
-import dev.minos.kv.http.internal.request.PeerCalls;
-import dev.minos.kv.http.internal.request.ServerJson;
+import dev.minos.kv.http.request.IdentityJson;
+import dev.minos.kv.http.request.PeerCalls;
+import dev.minos.kv.http.request.ServerJson;
 import dev.minos.kv.security.Tls;
 import java.net.URI;
 import java.net.http.HttpClient;

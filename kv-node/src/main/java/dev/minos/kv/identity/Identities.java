@@ -1,6 +1,6 @@
 package dev.minos.kv.identity;
 
-import dev.minos.kv.internal.support.DurableFiles;
+import dev.minos.kv.support.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

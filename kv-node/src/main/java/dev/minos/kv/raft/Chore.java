@@ -1,6 +1,6 @@
 package dev.minos.kv.raft;
 
-import dev.minos.kv.internal.support.Daemons;
+import dev.minos.kv.support.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,6 +1,6 @@
 package dev.minos.kv.raft;
 
-import dev.minos.kv.raft.internal.group.Proposal;
+import dev.minos.kv.raft.group.Proposal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

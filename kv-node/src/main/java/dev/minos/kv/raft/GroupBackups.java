@@ -1,12 +1,12 @@
 package dev.minos.kv.raft;
 
-import dev.minos.kv.internal.backup.BackupReader;
-import dev.minos.kv.internal.backup.BackupWriter;
-import dev.minos.kv.internal.support.DurableFiles;
-import dev.minos.kv.raft.internal.storage.SnapshotDirectory;
-import dev.minos.kv.raft.internal.storage.VoteFile;
+import dev.minos.kv.backup.BackupReader;
+import dev.minos.kv.backup.BackupWriter;
+import dev.minos.kv.raft.storage.SnapshotDirectory;
+import dev.minos.kv.raft.storage.VoteFile;
 import dev.minos.kv.store.Position;
 import dev.minos.kv.store.StoreDump;
+import dev.minos.kv.support.DurableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

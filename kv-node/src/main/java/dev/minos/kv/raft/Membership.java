@@ -1,15 +1,15 @@
 package dev.minos.kv.raft;
 
-import dev.minos.kv.internal.cluster.ChangeRejectedException;
-import dev.minos.kv.internal.cluster.Disks;
-import dev.minos.kv.internal.cluster.HandedOverException;
-import dev.minos.kv.internal.cluster.JoinStatus;
-import dev.minos.kv.internal.cluster.Removal;
-import dev.minos.kv.internal.support.Daemons;
-import dev.minos.kv.raft.internal.group.Conf;
-import dev.minos.kv.raft.internal.group.Join;
-import dev.minos.kv.raft.internal.group.MemberCheck;
-import dev.minos.kv.raft.internal.group.PeerAddresses;
+import dev.minos.kv.cluster.ChangeRejectedException;
+import dev.minos.kv.cluster.Disks;
+import dev.minos.kv.cluster.HandedOverException;
+import dev.minos.kv.cluster.JoinStatus;
+import dev.minos.kv.cluster.Removal;
+import dev.minos.kv.raft.group.Conf;
+import dev.minos.kv.raft.group.Join;
+import dev.minos.kv.raft.group.MemberCheck;
+import dev.minos.kv.raft.group.PeerAddresses;
+import dev.minos.kv.support.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

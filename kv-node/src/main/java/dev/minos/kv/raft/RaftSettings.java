@@ -1,6 +1,6 @@
 package dev.minos.kv.raft;
 
-import dev.minos.kv.raft.internal.read.ReadLease;
+import dev.minos.kv.raft.read.ReadLease;
 import dev.minos.kv.security.Tls;
 import dev.minos.kv.store.StoreLimits;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.minos.kv.raft;
 
-import dev.minos.kv.raft.internal.group.KvStateMachine;
-import dev.minos.kv.raft.internal.storage.Checkpoints;
+import dev.minos.kv.raft.group.KvStateMachine;
+import dev.minos.kv.raft.storage.Checkpoints;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

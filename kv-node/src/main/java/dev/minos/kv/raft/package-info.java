@@ -1,6 +1,6 @@
 /**
  * Raft under the store, on Apache Ratis. Start at {@link dev.minos.kv.raft.RaftNode}; the reads that are confirmed by a
- * majority are in {@link dev.minos.kv.raft.internal.read.ReadIndex}; what an exception implies for a write is in
+ * majority are in {@link dev.minos.kv.raft.read.ReadIndex}; what an exception implies for a write is in
  * {@link dev.minos.kv.raft.Failure}.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package dev.minos.kv.security;
 
-import dev.minos.kv.internal.pem.LoadedKeys;
-import dev.minos.kv.internal.pem.PemManagers;
+import dev.minos.kv.pem.LoadedKeys;
+import dev.minos.kv.pem.PemManagers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Stream;

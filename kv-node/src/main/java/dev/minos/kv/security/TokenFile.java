@@ -1,6 +1,6 @@
 package dev.minos.kv.security;
 
-import dev.minos.kv.internal.support.Reasons;
+import dev.minos.kv.support.Reasons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

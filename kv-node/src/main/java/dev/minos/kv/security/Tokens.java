@@ -1,6 +1,6 @@
 package dev.minos.kv.security;
 
-import dev.minos.kv.internal.support.Daemons;
+import dev.minos.kv.support.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

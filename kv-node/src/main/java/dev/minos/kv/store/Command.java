@@ -1,7 +1,7 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.store.internal.consul.Request;
-import dev.minos.kv.store.internal.txn.Transaction;
+import dev.minos.kv.store.consul.Request;
+import dev.minos.kv.store.txn.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

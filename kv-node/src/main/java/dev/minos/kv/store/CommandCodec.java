@@ -1,18 +1,18 @@
 package dev.minos.kv.store;
 
-import static dev.minos.kv.store.internal.Fields.readChange;
-import static dev.minos.kv.store.internal.Fields.readCondition;
-import static dev.minos.kv.store.internal.Fields.readSession;
-import static dev.minos.kv.store.internal.Fields.readTransaction;
-import static dev.minos.kv.store.internal.Fields.requiredBytes;
-import static dev.minos.kv.store.internal.Fields.writeBytes;
-import static dev.minos.kv.store.internal.Fields.writeChange;
-import static dev.minos.kv.store.internal.Fields.writeCondition;
-import static dev.minos.kv.store.internal.Fields.writeSession;
-import static dev.minos.kv.store.internal.Fields.writeTransaction;
+import static dev.minos.kv.store.state.Fields.readChange;
+import static dev.minos.kv.store.state.Fields.readCondition;
+import static dev.minos.kv.store.state.Fields.readSession;
+import static dev.minos.kv.store.state.Fields.readTransaction;
+import static dev.minos.kv.store.state.Fields.requiredBytes;
+import static dev.minos.kv.store.state.Fields.writeBytes;
+import static dev.minos.kv.store.state.Fields.writeChange;
+import static dev.minos.kv.store.state.Fields.writeCondition;
+import static dev.minos.kv.store.state.Fields.writeSession;
+import static dev.minos.kv.store.state.Fields.writeTransaction;
 
-import dev.minos.kv.store.internal.ConsulFields;
-import dev.minos.kv.store.internal.LogTime;
+import dev.minos.kv.store.state.ConsulFields;
+import dev.minos.kv.store.state.LogTime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,6 +1,6 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.store.internal.consul.Attributes;
+import dev.minos.kv.store.consul.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.store.internal.consul.Answer;
-import dev.minos.kv.store.internal.txn.OperationResult;
+import dev.minos.kv.store.consul.Answer;
+import dev.minos.kv.store.txn.OperationResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

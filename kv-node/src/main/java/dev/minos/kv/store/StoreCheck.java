@@ -1,6 +1,6 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.store.internal.NativeLibrary;
+import dev.minos.kv.store.state.NativeLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.minos.kv.store;
 
-import static dev.minos.kv.store.internal.Spaces.APPLIED;
+import static dev.minos.kv.store.state.Spaces.APPLIED;
 
-import dev.minos.kv.internal.backup.BackupReader;
-import dev.minos.kv.internal.backup.BackupWriter;
-import dev.minos.kv.store.internal.DiskFullException;
-import dev.minos.kv.store.internal.NativeLibrary;
-import dev.minos.kv.store.internal.Spaces;
+import dev.minos.kv.backup.BackupReader;
+import dev.minos.kv.backup.BackupWriter;
+import dev.minos.kv.store.state.DiskFullException;
+import dev.minos.kv.store.state.NativeLibrary;
+import dev.minos.kv.store.state.Spaces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

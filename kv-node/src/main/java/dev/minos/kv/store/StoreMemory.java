@@ -1,7 +1,7 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.internal.memory.Capacity;
-import dev.minos.kv.store.internal.NativeLibrary;
+import dev.minos.kv.memory.Capacity;
+import dev.minos.kv.store.state.NativeLibrary;
 import java.io.IOException;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.fixture.Issued;
 import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.internal.pem.PemFile;
-import dev.minos.kv.internal.pem.PemManagers;
+import dev.minos.kv.pem.PemFile;
+import dev.minos.kv.pem.PemManagers;
 import dev.minos.kv.security.Tls;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;

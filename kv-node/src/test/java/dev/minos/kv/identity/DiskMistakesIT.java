@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.kv.fixture.DataFiles;
 import dev.minos.kv.fixture.TestCluster;
 import dev.minos.kv.fixture.TestNode;
-import dev.minos.kv.internal.support.DurableFiles;
+import dev.minos.kv.support.DurableFiles;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.kv.cluster.ClusterIdentity;
+import dev.minos.kv.cluster.Envelopes;
 import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.internal.cluster.ClusterIdentity;
-import dev.minos.kv.internal.cluster.Envelopes;
-import dev.minos.kv.raft.internal.transport.PeerStream;
+import dev.minos.kv.raft.transport.PeerStream;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.kv.fixture.TestCluster;
-import dev.minos.kv.store.internal.consul.Operation;
+import dev.minos.kv.store.consul.Operation;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

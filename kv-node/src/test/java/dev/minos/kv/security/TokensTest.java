@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.http.internal.access.Metrics;
+import dev.minos.kv.http.access.Metrics;
 import dev.minos.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

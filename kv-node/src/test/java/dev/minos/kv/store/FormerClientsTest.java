@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.store.internal.LogTime;
+import dev.minos.kv.store.state.LogTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

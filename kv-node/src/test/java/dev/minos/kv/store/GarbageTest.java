@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.store.internal.Garbage;
+import dev.minos.kv.store.state.Garbage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

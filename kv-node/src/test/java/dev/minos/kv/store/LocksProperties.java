@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.store.internal.consul.Answer;
-import dev.minos.kv.store.internal.consul.Attributes;
-import dev.minos.kv.store.internal.consul.LockSession;
-import dev.minos.kv.store.internal.consul.Operation;
-import dev.minos.kv.store.internal.consul.Operation.Verb;
-import dev.minos.kv.store.internal.consul.Request;
+import dev.minos.kv.store.consul.Answer;
+import dev.minos.kv.store.consul.Attributes;
+import dev.minos.kv.store.consul.LockSession;
+import dev.minos.kv.store.consul.Operation;
+import dev.minos.kv.store.consul.Operation.Verb;
+import dev.minos.kv.store.consul.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

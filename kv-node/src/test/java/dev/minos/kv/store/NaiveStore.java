@@ -2,9 +2,9 @@ package dev.minos.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minos.kv.store.internal.txn.Transaction;
-import dev.minos.kv.store.internal.txn.Transaction.Kind;
-import dev.minos.kv.store.internal.txn.Transaction.Operation;
+import dev.minos.kv.store.txn.Transaction;
+import dev.minos.kv.store.txn.Transaction.Kind;
+import dev.minos.kv.store.txn.Transaction.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.kv.store.Result.Rejected.Reason;
-import dev.minos.kv.store.internal.txn.Transaction;
-import dev.minos.kv.store.internal.txn.Transaction.Kind;
-import dev.minos.kv.store.internal.txn.Transaction.Operation;
+import dev.minos.kv.store.txn.Transaction;
+import dev.minos.kv.store.txn.Transaction.Kind;
+import dev.minos.kv.store.txn.Transaction.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.minos.kv.raft.internal.group.WriteBatcher;
-import dev.minos.kv.store.internal.Spaces;
-import dev.minos.kv.store.internal.txn.OperationResult;
-import dev.minos.kv.store.internal.txn.Transaction;
-import dev.minos.kv.store.internal.txn.Transaction.Kind;
-import dev.minos.kv.store.internal.txn.Transaction.Operation;
+import dev.minos.kv.raft.group.WriteBatcher;
+import dev.minos.kv.store.state.Spaces;
+import dev.minos.kv.store.txn.OperationResult;
+import dev.minos.kv.store.txn.Transaction;
+import dev.minos.kv.store.txn.Transaction.Kind;
+import dev.minos.kv.store.txn.Transaction.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.store.Event.Cursor;
-import dev.minos.kv.store.internal.Spaces;
-import dev.minos.kv.store.internal.txn.Transaction;
-import dev.minos.kv.store.internal.txn.Transaction.Compare;
-import dev.minos.kv.store.internal.txn.Transaction.Kind;
-import dev.minos.kv.store.internal.txn.Transaction.Operation;
+import dev.minos.kv.store.state.Spaces;
+import dev.minos.kv.store.txn.Transaction;
+import dev.minos.kv.store.txn.Transaction.Compare;
+import dev.minos.kv.store.txn.Transaction.Kind;
+import dev.minos.kv.store.txn.Transaction.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;

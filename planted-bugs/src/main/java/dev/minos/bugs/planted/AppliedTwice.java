@@ -10,7 +10,7 @@ public final class AppliedTwice extends PlantedBug {
     public AppliedTwice() {
         super(
                 "A write that is retried with the same Idempotency-Key is applied again",
-                Place.of("dev.minos.kv.store.internal.Sessions", "recall", 3),
+                Place.of("dev.minos.kv.store.state.Sessions", "recall", 3),
                 Flaws.ReturnsNull.class,
                 Hunt.by("healthy").asking(new Twice()));
     }

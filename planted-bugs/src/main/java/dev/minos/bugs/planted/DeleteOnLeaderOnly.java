@@ -19,7 +19,7 @@ public final class DeleteOnLeaderOnly extends PlantedBug {
     public DeleteOnLeaderOnly() {
         super(
                 "A delete is acknowledged and applied on the leader but not on the followers",
-                Place.of("dev.minos.kv.raft.internal.group.KvStateMachine", "applyTransaction", 1),
+                Place.of("dev.minos.kv.raft.group.KvStateMachine", "applyTransaction", 1),
                 Hunt.by("healthy"));
     }
 

@@ -16,7 +16,7 @@ public final class DirtyRead extends PlantedBug {
     public DirtyRead() {
         super(
                 "The leader applies a write before it is committed",
-                Place.of("dev.minos.kv.raft.internal.group.KvStateMachine", "preAppendTransaction", 1),
+                Place.of("dev.minos.kv.raft.group.KvStateMachine", "preAppendTransaction", 1),
                 Hunt.by("uncommitted.yaml"));
     }
 

@@ -12,7 +12,7 @@ public final class FsyncLeftOut extends PlantedBug {
     public FsyncLeftOut() {
         super(
                 "A node acknowledges log entries that it has not fsynced",
-                Place.of("dev.minos.kv.raft.internal.group.RatisKeys", "log", 2),
+                Place.of("dev.minos.kv.raft.group.RatisKeys", "log", 2),
                 Hunt.by("unsync-drop-all").within(6));
     }
 

@@ -9,7 +9,7 @@ public final class LeaseNeverEnds extends PlantedBug {
     public LeaseNeverEnds() {
         super(
                 "A leader without a quorum serves default reads after its lease has ended",
-                Place.of("dev.minos.kv.raft.internal.read.LeaderLease", "isHeld", 0),
+                Place.of("dev.minos.kv.raft.read.LeaderLease", "isHeld", 0),
                 Flaws.ReturnsTrue.class,
                 Hunt.by("outlived-lease.yaml").orAnyFailure());
     }

@@ -11,7 +11,7 @@ public final class LostUpdate extends PlantedBug {
     public LostUpdate() {
         super(
                 "Every 97th log entry is acknowledged but not applied",
-                Place.of("dev.minos.kv.store.internal.Keys", "change", 5),
+                Place.of("dev.minos.kv.store.state.Keys", "change", 5),
                 Hunt.by("healthy"));
     }
 

@@ -11,7 +11,7 @@ public final class RefusalTakenForSuccess extends PlantedBug {
     public RefusalTakenForSuccess() {
         super(
                 "A compare-and-set mismatch returns 200",
-                Place.of("dev.minos.kv.http.internal.handler.KeyHandler", "written", 4),
+                Place.of("dev.minos.kv.http.handler.KeyHandler", "written", 4),
                 Hunt.by("healthy"));
     }
 

@@ -12,7 +12,7 @@ public final class ResurrectedDelete extends PlantedBug {
     public ResurrectedDelete() {
         super(
                 "A snapshot is merged into the store instead of replacing it, so deleted keys reappear",
-                Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
+                Place.of("dev.minos.kv.raft.storage.LiveStore", "copy", 2),
                 Hunt.by("catching-up.yaml").within(5));
     }
 

@@ -13,7 +13,7 @@ public final class SessionsNotInSnapshot extends PlantedBug {
     public SessionsNotInSnapshot() {
         super(
                 "A snapshot omits the record of applied writes, so a late retry is applied again",
-                Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
+                Place.of("dev.minos.kv.raft.storage.LiveStore", "copy", 2),
                 Hunt.by("catching-up.yaml").within(5).asking(new Twice()).orAnyFailure());
     }
 

@@ -11,7 +11,7 @@ public final class SharedPlace extends PlantedBug {
     public SharedPlace() {
         super(
                 "Keys with the same first two bytes overwrite each other",
-                Place.of("dev.minos.kv.store.internal.Spaces", "data", 1),
+                Place.of("dev.minos.kv.store.state.Spaces", "data", 1),
                 Hunt.by("halves"));
     }
 

@@ -12,7 +12,7 @@ public final class SnapshotLosesKeys extends PlantedBug {
     public SnapshotLosesKeys() {
         super(
                 "An installed snapshot loses every tenth key",
-                Place.of("dev.minos.kv.raft.internal.storage.LiveStore", "copy", 2),
+                Place.of("dev.minos.kv.raft.storage.LiveStore", "copy", 2),
                 Hunt.by("catching-up.yaml"));
     }
 

@@ -9,7 +9,7 @@ public final class StaleRead extends PlantedBug {
     public StaleRead() {
         super(
                 "A consistent read is served from local state without contacting a quorum",
-                Place.of("dev.minos.kv.http.internal.access.Reads", "confirmed", 1),
+                Place.of("dev.minos.kv.http.access.Reads", "confirmed", 1),
                 Flaws.DoesNotWait.class,
                 Hunt.by("isolated-leader"));
     }

@@ -4,7 +4,7 @@ import dev.minos.bugs.Hunt;
 import dev.minos.bugs.Place;
 import dev.minos.bugs.PlantedBug;
 import dev.minos.kv.store.Command;
-import dev.minos.kv.store.internal.txn.Transaction;
+import dev.minos.kv.store.txn.Transaction;
 import net.bytebuddy.asm.Advice;
 
 /** The client is told that its transaction had no effect, and others read what it wrote. */

@@ -9,7 +9,7 @@ public final class UnconfirmedReadIndex extends PlantedBug {
     public UnconfirmedReadIndex() {
         super(
                 "The leader serves consistent reads without confirming its leadership with a quorum",
-                Place.of("dev.minos.kv.raft.internal.read.ReadIndex", "hasMajorities", 1),
+                Place.of("dev.minos.kv.raft.read.ReadIndex", "hasMajorities", 1),
                 Flaws.ReturnsTrue.class,
                 Hunt.by("cut-leader.yaml"));
     }

@@ -11,7 +11,7 @@ public final class WatchLosesEvents extends PlantedBug {
     public WatchLosesEvents() {
         super(
                 "A resumed watch skips some log entries after the last one that its client received",
-                Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
+                Place.of("dev.minos.kv.http.watch.WatchCursor", "place", 2),
                 Hunt.by("resumed-watches.yaml").orAnyFailure());
     }
 

@@ -11,7 +11,7 @@ public final class WatchRepeatsEvents extends PlantedBug {
     public WatchRepeatsEvents() {
         super(
                 "A resumed watch delivers some events again",
-                Place.of("dev.minos.kv.http.internal.watch.WatchCursor", "place", 2),
+                Place.of("dev.minos.kv.http.watch.WatchCursor", "place", 2),
                 Hunt.by("resumed-watches.yaml").orAnyFailure());
     }
 

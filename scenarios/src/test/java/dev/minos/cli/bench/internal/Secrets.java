@@ -2,8 +2,8 @@ package dev.minos.cli.bench.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minos.kv.internal.pem.PemFile;
-import dev.minos.kv.internal.pem.PemManagers;
+import dev.minos.kv.pem.PemFile;
+import dev.minos.kv.pem.PemManagers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

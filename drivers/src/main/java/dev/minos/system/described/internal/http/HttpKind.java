@@ -1,6 +1,6 @@
 package dev.minos.system.described.internal.http;
 
-import dev.minos.kv.internal.pem.PemManagers;
+import dev.minos.kv.pem.PemManagers;
 import dev.minos.system.PemTls;
 import dev.minos.system.Port;
 import dev.minos.system.described.internal.driver.Driver;

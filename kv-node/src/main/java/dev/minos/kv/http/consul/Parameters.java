@@ -1,0 +1,96 @@
+package dev.minos.kv.http.consul;
+
+import dev.minos.kv.http.request.BadRequestException;
+import dev.minos.kv.http.request.Level;
+import dev.minos.kv.http.request.Target;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the query parameters and durations of Consul's API; bad ones are a {@link BadRequestException}. */
+final class Parameters {
+    static final String DATACENTER = "dc1";
+
+    private static final Pattern PART =
+            Pattern.compile("(\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})(ns|us|µs|μs|ms|s|m|h)");
+    private static final int LONGEST_DURATION_CHARS = 64;
+
+    private Parameters() {}
+
+    /** A switch counts by its presence, whatever its value. */
+    static boolean has(Target target, String name) {
+        return target.bytes(name) != null;
+    }
+
+    /** Empty if it is absent. */
+    static String text(Target target, String name) {
+        return Objects.requireNonNullElse(target.text(name), "");
+    }
+
+    /** An unsigned number of 64 bits; 0 if it is absent. */
+    static long number(Target target, String name) {
+        return has(target, name) ? Target.unsigned(text(target, name), name) : 0;
+    }
+
+    static void requireAtMostOne(Target target, String... names) {
+        List<String> given = Stream.of(names).filter(name -> has(target, name)).toList();
+        if (given.size() > 1) {
+            throw new BadRequestException("Conflicting flags: " + String.join(" and ", given));
+        }
+    }
+
+    /** As for Consul's keys and sessions, max_stale selects a stale read and does not bound its age. */
+    static Level level(Target target) {
+        String age = text(target, "max_stale");
+        boolean isStale = (!age.isEmpty() && !duration(age, "max_stale value").isZero()) || has(target, "stale");
+        if (isStale && has(target, "consistent")) {
+            throw new BadRequestException("Conflicting flags: stale and consistent");
+        }
+        return isStale ? Level.STALE : has(target, "consistent") ? Level.CONSISTENT : Level.DEFAULT;
+    }
+
+    /** A request for other keys than this cluster's must not change these. */
+    static void requireOwnDatacenter(Target target) {
+        if (!List.of("", DATACENTER).contains(text(target, "dc"))) {
+            throw new BadRequestException(500, "No path to datacenter: this cluster is " + DATACENTER);
+        }
+        requireDefault(text(target, "ns"));
+        requireDefault(text(target, "partition"));
+    }
+
+    static void requireDefault(String namespace) {
+        if (!List.of("", "default").contains(namespace)) {
+            throw new BadRequestException("namespaces and partitions are not supported");
+        }
+    }
+
+    /** In the notation of Go, such as 1m30s. A negative duration counts as zero. */
+    static Duration duration(String text, String name) {
+        BigDecimal nanos = BigDecimal.ZERO;
+        Matcher part = PART.matcher(text);
+        int start = text.startsWith("+") || text.startsWith("-") ? 1 : 0;
+        int end = start;
+        while (end < LONGEST_DURATION_CHARS && part.region(end, text.length()).lookingAt()) {
+            long unit = switch (part.group(2)) {
+                case "h" -> 3_600_000_000_000L;
+                case "m" -> 60_000_000_000L;
+                case "s" -> 1_000_000_000;
+                case "ms" -> 1_000_000;
+                case "ns" -> 1;
+                default -> 1_000;
+            };
+            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
+            end = part.end();
+        }
+        if (!text.substring(start).equals("0")
+                && (end == start || end < text.length() || nanos.toBigInteger().bitLength() >= Long.SIZE)) {
+            throw new BadRequestException(
+                    "Invalid " + name + ": '" + text + "' is not a duration such as 500ms, 10s or 1m30s");
+        }
+        return text.startsWith("-") ? Duration.ZERO : Duration.ofNanos(nanos.longValue());
+    }
+}

@@ -1,0 +1,5 @@
+/** Consul's HTTP API for keys, sessions and transactions, under {@code /v1/}, over the node's own state machine. Not API. */
+@NullMarked
+package dev.minos.kv.http.consul;
+
+import org.jspecify.annotations.NullMarked;

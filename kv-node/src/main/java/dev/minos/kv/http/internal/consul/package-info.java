@@ -1,5 +1,0 @@
-/** Consul's HTTP API for keys, sessions and transactions, under {@code /v1/}, over the node's own state machine. Not API. */
-@NullMarked
-package dev.minos.kv.http.internal.consul;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The routing table and one handler for each resource. Start at {@link Routes}. Not API. */
-@NullMarked
-package dev.minos.kv.http.internal.handler;
-
-import org.jspecify.annotations.NullMarked;

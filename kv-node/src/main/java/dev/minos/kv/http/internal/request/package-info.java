@@ -1,5 +1,0 @@
-/** Parses and validates requests. Not API. */
-@NullMarked
-package dev.minos.kv.http.internal.request;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Encodes and sends responses. Not API. */
-@NullMarked
-package dev.minos.kv.http.internal.response;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Watches as server-sent events. Not API. */
-@NullMarked
-package dev.minos.kv.http.internal.watch;
-
-import org.jspecify.annotations.NullMarked;

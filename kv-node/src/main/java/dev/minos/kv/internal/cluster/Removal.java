@@ -1,8 +1,0 @@
-package dev.minos.kv.internal.cluster;
-
-/** The effect of a request to remove a member, from the least to the greatest. */
-public enum Removal {
-    NOT_A_MEMBER,
-    JOIN_CANCELLED,
-    REMOVED
-}

@@ -1,5 +1,0 @@
-/** Keys and certificates from PEM files. The only package that uses Bouncy Castle, which is loaded with it. */
-@NullMarked
-package dev.minos.kv.internal.pem;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Start-up of a node: options, the data directory and admission to the cluster. Not API. */
-@NullMarked
-package dev.minos.kv.internal.startup;
-
-import org.jspecify.annotations.NullMarked;

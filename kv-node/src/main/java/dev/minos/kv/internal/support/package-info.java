@@ -1,5 +1,0 @@
-/** Background threads, durable files and error messages, for every part of the node. */
-@NullMarked
-package dev.minos.kv.internal.support;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,176 @@
+package dev.minos.kv.raft.group;
+
+import dev.minos.kv.store.Change;
+import dev.minos.kv.store.Command;
+import dev.minos.kv.store.Condition;
+import dev.minos.kv.store.Page;
+import dev.minos.kv.store.Result;
+import dev.minos.kv.store.Session;
+import dev.minos.kv.store.consul.Answer;
+import dev.minos.kv.store.consul.Operation;
+import dev.minos.kv.store.consul.Request;
+import dev.minos.kv.store.txn.Transaction;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commands that share a log entry; no two name the same key or have the same client. Puts and deletes of Consul's API share
+ * only with each other: they become one of its transactions, so they must have no condition that could fail the others. One
+ * thread at a time.
+ */
+final class SharedEntry {
+    private static final int MOST_WRITES = 128;
+    private static final int MOST_BYTES = 64 << 10;
+    private static final int SHARED_FORMAT = 4;
+
+    private final List<Member> members = new ArrayList<>();
+    private final Set<Object> keysAndClients = new HashSet<>();
+    private long bytes;
+
+    /** A write that waits, and what decides with which others it may share an entry. */
+    record Member(Command write, CompletableFuture<Result> answer, List<Object> keysAndClient, long bytes) {
+        /** Null for a command that needs an entry of its own in this log format. */
+        static @Nullable Member of(Command command, int format) {
+            if (command instanceof Command.Write write) {
+                return naming(write, write.changes(), write.conditions());
+            }
+            if (format >= SHARED_FORMAT && command instanceof Command.Txn txn) {
+                List<Transaction.Compare> compares = txn.transaction().compares();
+                List<Change> named = new ArrayList<>(txn.transaction().changes());
+                compares.forEach(compare -> named.add(Change.delete(compare.key())));
+                return naming(
+                        txn,
+                        named,
+                        compares.stream().map(Transaction.Compare::condition).toList());
+            }
+            if (format >= SHARED_FORMAT
+                    && (command instanceof Command.KeepAlive
+                            || (command instanceof Command.Consul consul
+                                    && consul.request() instanceof Request.Renew))) {
+                // Unlike a key, a lease shows the earlier changes of its entry.
+                return naming(command, List.of(), List.of());
+            }
+            Operation operation = unconditional(command);
+            return operation == null
+                    ? null
+                    : new Member(
+                            command,
+                            new CompletableFuture<>(),
+                            List.of(ByteBuffer.wrap(operation.key())),
+                            (long) operation.key().length + operation.value().length);
+        }
+
+        private static Member naming(Command write, List<Change> changes, List<Condition> conditions) {
+            List<Object> keysAndClient = new ArrayList<>();
+            long bytes = 0;
+            for (Change change : changes) {
+                byte[] value = change.value();
+                keysAndClient.add(ByteBuffer.wrap(change.key()));
+                bytes += change.key().length + (value == null ? 0 : value.length);
+            }
+            for (Condition condition : conditions) {
+                bytes += bytes(condition);
+            }
+            Session session = write.session();
+            if (session != null) {
+                keysAndClient.add(session.client());
+            }
+            return new Member(write, new CompletableFuture<>(), keysAndClient, bytes);
+        }
+
+        private static long bytes(Condition condition) {
+            if (condition instanceof Condition.ValueIs is) {
+                return is.value().length;
+            }
+            if (condition instanceof Condition.VersionIn in) {
+                return (long) in.versions().size() * Long.BYTES;
+            }
+            return condition instanceof Condition.VersionNotIn not
+                    ? (long) not.versions().size() * Long.BYTES
+                    : 0;
+        }
+
+        private Operation operation() {
+            return Objects.requireNonNull(unconditional(write));
+        }
+    }
+
+    /** The operation of a plain put or delete of Consul's API; null for any other command. */
+    private static @Nullable Operation unconditional(Command command) {
+        if (command instanceof Command.Consul consul
+                && consul.request() instanceof Request.Transact transaction
+                && transaction.operations().size() == 1) {
+            Operation only = transaction.operations().get(0);
+            return only.verb() == Operation.Verb.SET || only.verb() == Operation.Verb.DELETE ? only : null;
+        }
+        return null;
+    }
+
+    List<Member> members() {
+        return members;
+    }
+
+    boolean takes(Member member) {
+        return members.isEmpty()
+                || (bytes + member.bytes <= MOST_BYTES && Collections.disjoint(keysAndClients, member.keysAndClient));
+    }
+
+    void add(Member member) {
+        members.add(member);
+        keysAndClients.addAll(member.keysAndClient);
+        bytes += member.bytes;
+    }
+
+    boolean isFull() {
+        return bytes >= MOST_BYTES || members.size() == MOST_WRITES;
+    }
+
+    Command command() {
+        Command first = members.get(0).write;
+        if (members.size() == 1) {
+            return first;
+        }
+        if (first instanceof Command.Consul consul && unconditional(first) != null) {
+            return new Command.Consul(new Request.Transact(
+                    members.stream().map(Member::operation).toList(),
+                    consul.request().nowMillis()));
+        }
+        List<Command> all = members.stream().map(Member::write).toList();
+        return all.stream().allMatch(Command.Write.class::isInstance)
+                ? new Command.Together(
+                        all.stream().map(Command.Write.class::cast).toList())
+                : new Command.Shared(all);
+    }
+
+    /** Whether no write was applied because of some of them, as at the quota. Each must then be proposed alone. */
+    boolean isRejectedTogether(@Nullable Result result) {
+        return members.size() > 1 && result instanceof Result.Rejected;
+    }
+
+    /** Gives each write its part of the entry's result. */
+    void answer(Result result) {
+        if (members.size() > 1 && result instanceof Result.Consul all) {
+            Iterator<Page.Item> written = all.answer().items().iterator();
+            for (Member member : members) {
+                List<Page.Item> own =
+                        member.operation().verb() == Operation.Verb.SET ? List.of(written.next()) : List.of();
+                member.answer.complete(new Result.Consul(all.index(), new Answer(own, List.of(), null)));
+            }
+            return;
+        }
+        for (int i = 0; i < members.size(); i++) {
+            members.get(i)
+                    .answer
+                    .complete(
+                            result instanceof Result.Each each ? each.results().get(i) : result);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.minos.kv.raft.inbound;
+
+import dev.minos.kv.cluster.ClusterIdentity;
+import dev.minos.kv.support.Internals;
+import java.util.concurrent.locks.Lock;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a node campaign exactly while its latest list of members names it, with this disk, as a voter. Ratis decides that only at
+ * the start, and closes a node that campaigns with an old list without it. Any thread.
+ */
+public final class Candidacy {
+    private final RaftServer.Division division;
+    private final Lock turn;
+    private final ClusterIdentity identity;
+
+    private @Nullable RaftConfiguration judged;
+    private boolean isAllowed;
+    private volatile boolean isConfirmed;
+
+    /** Call it before Ratis starts the group, and {@link #update} after that. */
+    Candidacy(RaftServer.Division division, Lock turn, ClusterIdentity identity) {
+        this.division = division;
+        this.turn = turn;
+        this.identity = identity;
+        allow(false);
+    }
+
+    /** In the group's turn. */
+    void appended(boolean asLearner) {
+        if (division.getRaftConf() != judged) {
+            update();
+        }
+        isConfirmed = !asLearner;
+    }
+
+    /** Whether a leader has treated this node as a voter since its start. */
+    public boolean isConfirmed() {
+        return isConfirmed || division.getInfo().isLeader();
+    }
+
+    /** In the group's turn, until the next {@link #update}. */
+    void suspend() {
+        allow(false);
+    }
+
+    public void update() {
+        turn.lock();
+        try {
+            judged = division.getRaftConf();
+            boolean isVoter = judged.getCurrentPeers().stream().anyMatch(identity::isThisDisk);
+            if (isVoter != isAllowed) {
+                allow(isVoter);
+            }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private void allow(boolean campaigns) {
+        synchronized (division) {
+            isAllowed = campaigns;
+            Object role = Internals.field(division, "role");
+            Internals.call(role, "setLeaderElectionPause", !campaigns);
+            if (campaigns && division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+                Internals.call(division, "startAsPeer", RaftPeerRole.FOLLOWER);
+            } else if (campaigns && division.getInfo().isCandidate()) {
+                // Its timer ran out during the pause, and Ratis starts no other.
+                Internals.call(role, "shutdownLeaderElection");
+                Internals.call(role, "startLeaderElection", division, false);
+            }
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The state machine of one Raft group, and the path of a write into its log. Not API. */
-@NullMarked
-package dev.minos.kv.raft.internal.group;
-
-import org.jspecify.annotations.NullMarked;

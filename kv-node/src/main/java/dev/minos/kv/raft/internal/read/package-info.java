@@ -1,5 +1,0 @@
-/** ReadIndex: confirms leadership for a linearizable read. Not API. */
-@NullMarked
-package dev.minos.kv.raft.internal.read;
-
-import org.jspecify.annotations.NullMarked;

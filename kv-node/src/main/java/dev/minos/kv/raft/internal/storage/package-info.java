@@ -1,5 +1,0 @@
-/** Log files, snapshots and recovery. Not API. */
-@NullMarked
-package dev.minos.kv.raft.internal.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Periodic background tasks of a node. Not API. */
+@NullMarked
+package dev.minos.kv.raft.task;
+
+import org.jspecify.annotations.NullMarked;

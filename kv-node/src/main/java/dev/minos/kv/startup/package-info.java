@@ -1,0 +1,5 @@
+/** Start-up of a node: options, the data directory and admission to the cluster. Not API. */
+@NullMarked
+package dev.minos.kv.startup;
+
+import org.jspecify.annotations.NullMarked;

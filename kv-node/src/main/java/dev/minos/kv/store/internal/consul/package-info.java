@@ -1,5 +1,0 @@
-/** What Consul's API needs of the state machine, without any storage: attributes of keys, sessions and transactions. */
-@NullMarked
-package dev.minos.kv.store.internal.consul;
-
-import org.jspecify.annotations.NullMarked;

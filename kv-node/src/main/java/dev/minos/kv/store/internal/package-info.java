@@ -1,5 +1,0 @@
-/** Applies commands to the replicated state in RocksDB. Start at {@link Commands}. Not API. */
-@NullMarked
-package dev.minos.kv.store.internal;
-
-import org.jspecify.annotations.NullMarked;

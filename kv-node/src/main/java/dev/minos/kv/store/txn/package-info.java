@@ -1,0 +1,5 @@
+/** Evaluates the transactions of {@code POST /txn}. Not API. */
+@NullMarked
+package dev.minos.kv.store.txn;
+
+import org.jspecify.annotations.NullMarked;
