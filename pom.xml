@@ -92,6 +92,8 @@
     <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
     <!-- Browser needs Selenium. A module that has it sets this to "none". -->
     <test.support.excluded>**/testing/Browser.java</test.support.excluded>
+    <!-- The same for the builders that need the harness. -->
+    <test.support.harness.excluded>**/testing/harness/*.java</test.support.harness.excluded>
     <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.1</archunit.version>
@@ -231,7 +233,10 @@
                   <root>${project.build.testSourceDirectory}</root>
                   <root>${test.support}/java</root>
                 </compileSourceRoots>
-                <testExcludes><testExclude>${test.support.excluded}</testExclude></testExcludes>
+                <testExcludes>
+                  <testExclude>${test.support.excluded}</testExclude>
+                  <testExclude>${test.support.harness.excluded}</testExclude>
+                </testExcludes>
               </configuration>
             </execution>
           </executions>

@@ -14,6 +14,7 @@
   <description>The contracts for systems and workloads; fault schedules, the runner and verdicts.</description>
 
   <properties>
+    <test.support.harness.excluded>none</test.support.harness.excluded>
     <!-- These tests often wait, and most modules wait for them. -->
     <test.forks>2</test.forks>
   </properties>

@@ -13,6 +13,10 @@
   <name>junit</name>
   <description>Scenarios as JUnit 5 tests, and operations of one's own that must be linearizable.</description>
 
+  <properties>
+    <test.support.harness.excluded>none</test.support.harness.excluded>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.minos</groupId><artifactId>checker</artifactId></dependency>
     <dependency>

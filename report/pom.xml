@@ -14,6 +14,7 @@
   <description>Turns the files of a run into HTML pages, and serves them.</description>
 
   <properties>
+    <test.support.harness.excluded>none</test.support.harness.excluded>
     <test.support.excluded>none</test.support.excluded>
   </properties>
 

@@ -14,6 +14,7 @@
   <description>The minos command, the built-in scenarios and the adapter for Minos' own nodes.</description>
 
   <properties>
+    <test.support.harness.excluded>none</test.support.harness.excluded>
     <!-- No other module runs beside this one. -->
     <test.forks>2</test.forks>
     <it.forks>3</it.forks>

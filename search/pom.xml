@@ -14,6 +14,7 @@
   <description>Searches a store for bugs with generated episodes of faults.</description>
 
   <properties>
+    <test.support.harness.excluded>none</test.support.harness.excluded>
     <!-- All of its packages are internal. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

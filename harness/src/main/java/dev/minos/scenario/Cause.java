@@ -25,14 +25,4 @@ public enum Cause {
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
-
-    /** The usual cause of a conclusion. */
-    static Cause of(Conclusion conclusion) {
-        return switch (conclusion) {
-            case EXPECTED -> NONE;
-            case UNKNOWN -> INCONCLUSIVE;
-            case FAILED -> TESTBED_FAILURE;
-            case VIOLATED -> ANOMALY;
-        };
-    }
 }

@@ -8,7 +8,6 @@ import java.util.Locale;
 /**
  * One clause of a verdict, with what it means for programs. Its wording may change between releases.
  *
- * @param sentence the clause, as {@link Observations} lists it
  * @param node the node that crashed; otherwise empty
  * @param exitCode of a node that exited; otherwise 0
  * @param logged the line of a crash, or the end of the log of a node that exited; empty if it was not read

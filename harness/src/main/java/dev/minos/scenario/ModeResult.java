@@ -4,12 +4,12 @@ import dev.minos.checker.Anomaly;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Validity;
 import dev.minos.checker.measure.ModeConsistency;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param violations the counterexamples to linearizability; empty for a checker that does not work key by key
  * @param anomalies what was violated, by name and with evidence, for any workload
  * @param details further facts that the checker reported, by name
+ * @param figures the numbers that the checker reported, by name
  * @param measures how far from linearizable they were; null if not measured
  * @param subject what was checked
  * @param bound whether the mode kept its staleness bound; null if it has none
@@ -35,6 +36,7 @@ public record ModeResult(
         @Nullable ModeConsistency measures,
         List<Anomaly> anomalies,
         Map<String, List<String>> details,
+        Map<String, BigDecimal> figures,
         Subject subject,
         @Nullable StalenessBound bound,
         List<Check> claims) {
@@ -43,124 +45,7 @@ public record ModeResult(
         violations = List.copyOf(violations);
         anomalies = List.copyOf(anomalies);
         details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
-    }
-
-    /** The result of a mode whose claims were not checked. */
-    public ModeResult(
-            String mode,
-            Word verdict,
-            Expectation expectation,
-            Size size,
-            @Nullable String reason,
-            List<Violation> violations,
-            @Nullable StaleReads staleness,
-            @Nullable ModeConsistency measures,
-            List<Anomaly> anomalies,
-            Map<String, List<String>> details,
-            Subject subject,
-            @Nullable StalenessBound bound) {
-        this(
-                mode,
-                verdict,
-                expectation,
-                size,
-                reason,
-                violations,
-                staleness,
-                measures,
-                anomalies,
-                details,
-                subject,
-                bound,
-                List.of());
-    }
-
-    /** The result of a mode without a staleness bound. */
-    public ModeResult(
-            String mode,
-            Word verdict,
-            Expectation expectation,
-            Size size,
-            @Nullable String reason,
-            List<Violation> violations,
-            @Nullable StaleReads staleness,
-            @Nullable ModeConsistency measures,
-            List<Anomaly> anomalies,
-            Map<String, List<String>> details,
-            Subject subject) {
-        this(
-                mode,
-                verdict,
-                expectation,
-                size,
-                reason,
-                violations,
-                staleness,
-                measures,
-                anomalies,
-                details,
-                subject,
-                null);
-    }
-
-    /** @deprecated Use the canonical constructor. This makes a result of reads whose guarantee is not described. */
-    @Deprecated(since = "0.3.0")
-    public ModeResult(
-            String mode,
-            Word verdict,
-            Expectation expectation,
-            Size size,
-            @Nullable String reason,
-            List<Violation> violations,
-            @Nullable StaleReads staleness,
-            @Nullable ModeConsistency measures,
-            List<Anomaly> anomalies,
-            Map<String, List<String>> details) {
-        this(
-                mode,
-                verdict,
-                expectation,
-                size,
-                reason,
-                violations,
-                staleness,
-                measures,
-                anomalies,
-                details,
-                new Subject(mode + " reads", "", null, verdict != Word.KEPT && expectation != Expectation.KEPT, false));
-    }
-
-    /** @deprecated Use the canonical constructor. This makes a result whose anomalies are its counterexamples. */
-    @Deprecated(since = "0.3.0")
-    public ModeResult(
-            String mode,
-            Word verdict,
-            Expectation expectation,
-            Size size,
-            @Nullable String reason,
-            List<Violation> violations,
-            @Nullable StaleReads staleness,
-            @Nullable ModeConsistency measures) {
-        this(
-                mode,
-                verdict,
-                expectation,
-                size,
-                reason,
-                violations,
-                staleness,
-                measures,
-                violations.stream().map(ModeResult::anomaly).toList(),
-                Map.of());
-    }
-
-    static Anomaly anomaly(Violation violation) {
-        return violation.example() != null
-                ? Anomaly.of(violation.example())
-                : Anomaly.of(
-                        "nonlinearizable",
-                        violation.sentence(),
-                        new Anomaly.Evidence("operations on " + violation.key(), violation.operations()));
+        figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
     }
 
     /**
@@ -224,69 +109,11 @@ public record ModeResult(
             roles = Map.copyOf(roles);
             roleTypes = Map.copyOf(roleTypes);
         }
-
-        /** A violation whose role types are those of its example, if it has one. */
-        public Violation(
-                String key,
-                String sentence,
-                List<Integer> operations,
-                Map<Integer, String> roles,
-                @Nullable Counterexample example) {
-            this(
-                    key,
-                    sentence,
-                    operations,
-                    roles,
-                    example,
-                    example == null
-                            ? Map.of()
-                            : operations.stream()
-                                    .distinct()
-                                    .collect(Collectors.toMap(index -> index, example::roleOf)));
-        }
     }
 
     /** How old the values were that the reads returned. */
     public record StaleReads(
             long reads, long stale, double p50Millis, double p99Millis, double maxMillis, long maxVersions) {}
-
-    /** Unknown in place of a good verdict, if there is a reason why the run did not test this mode. */
-    ModeResult unlessVacuous(@Nullable String why) {
-        return why == null || !verdict.isGood()
-                ? this
-                : new ModeResult(
-                        mode,
-                        Word.UNKNOWN,
-                        expectation,
-                        size,
-                        why,
-                        violations,
-                        staleness,
-                        null,
-                        anomalies,
-                        details,
-                        subject,
-                        bound,
-                        claims);
-    }
-
-    /** This result with that of its staleness bound. */
-    public ModeResult withBound(@Nullable StalenessBound other) {
-        return new ModeResult(
-                mode,
-                verdict,
-                expectation,
-                size,
-                reason,
-                violations,
-                staleness,
-                measures,
-                anomalies,
-                details,
-                subject,
-                other,
-                claims);
-    }
 
     /** Whether its staleness bound is violated. Its violations and anomalies are then those of the bound. */
     public boolean violatesBound() {

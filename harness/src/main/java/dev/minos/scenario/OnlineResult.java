@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +28,17 @@ public record OnlineResult(
     /** The first violation, and when it was found on the run's clock. */
     public record Stop(String mode, long nanos) {}
 
-    /** As the verdict of a run that has no other; what was not decided is unknown. */
-    List<ModeResult> asModes(Scenario scenario) {
+    /**
+     * As the verdict of a run that has no other; what was not decided is unknown.
+     *
+     * @param vacuity why the run did not test a mode, or null; such a mode cannot pass
+     */
+    List<ModeResult> asModes(Scenario scenario, Function<String, @Nullable String> vacuity) {
         List<ModeResult> results = new ArrayList<>();
         for (String mode : scenario.workload().modes()) {
             OnlineVerdict verdict = modes.get(mode);
-            results.add(verdict == null ? unjudged(mode, scenario) : judged(mode, verdict, scenario));
+            results.add(
+                    verdict == null ? unjudged(mode, scenario) : judged(mode, verdict, scenario, vacuity.apply(mode)));
         }
         return results;
     }
@@ -45,21 +51,23 @@ public record OnlineResult(
         return result(mode, scenario, ModeResult.Word.UNKNOWN, size, reason, List.of());
     }
 
-    private static ModeResult judged(String mode, OnlineVerdict verdict, Scenario scenario) {
+    private static ModeResult judged(String mode, OnlineVerdict verdict, Scenario scenario, @Nullable String vacuity) {
         ModeResult.Size size = new ModeResult.Size(
                 verdict.operations(), scenario.workload().keys(), verdict.violation() == null ? 0 : 1, 0, "online");
         OnlineVerdict.Violation violation = verdict.violation();
         List<ModeResult.Violation> violations = violation == null
                 ? List.of()
                 : List.of(new ModeResult.Violation(
-                        String.valueOf(violation.key()), violation.sentence(), List.of(), Map.of(), null));
+                        String.valueOf(violation.key()), violation.sentence(), List.of(), Map.of(), null, Map.of()));
         ModeResult.Word word = switch (verdict.decision()) {
             case LINEARIZABLE -> ModeResult.Word.LINEARIZABLE;
             case VIOLATED -> ModeResult.Word.VIOLATED;
             case UNKNOWN -> ModeResult.Word.UNKNOWN;
         };
         String reason = verdict.reason().isEmpty() ? null : verdict.reason();
-        return result(mode, scenario, word, size, reason, violations);
+        return word.isGood() && vacuity != null
+                ? result(mode, scenario, ModeResult.Word.UNKNOWN, size, vacuity, violations)
+                : result(mode, scenario, word, size, reason, violations);
     }
 
     private static ModeResult result(
@@ -69,12 +77,30 @@ public record OnlineResult(
             ModeResult.Size size,
             @Nullable String reason,
             List<ModeResult.Violation> violations) {
-        List<Anomaly> anomalies = violations.stream().map(ModeResult::anomaly).toList();
+        List<Anomaly> anomalies = violations.stream()
+                .map(one -> Anomaly.of(
+                        "nonlinearizable",
+                        one.sentence(),
+                        new Anomaly.Evidence("operations on " + one.key(), one.operations())))
+                .toList();
         ModeResult.Subject subject = Judge.subject(scenario.workload(), mode, Map.of());
         Expectation expected = scenario.expected(mode);
         StalenessBound bound =
                 BoundCheck.untested(scenario.workload(), mode, "an endless run checks only linearizability");
         return new ModeResult(
-                mode, word, expected, size, reason, violations, null, null, anomalies, Map.of(), subject, bound);
+                mode,
+                word,
+                expected,
+                size,
+                reason,
+                violations,
+                null,
+                null,
+                anomalies,
+                Map.of(),
+                Map.of(),
+                subject,
+                bound,
+                List.of());
     }
 }

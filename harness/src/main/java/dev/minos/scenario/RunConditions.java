@@ -16,20 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunConditions(
         @Nullable Saturation saturation, List<String> earlierScenarios, Map<String, Number> figures, Reached reached) {
-    public static final RunConditions NONE = new RunConditions(null, List.of());
+    public static final RunConditions NONE = new RunConditions(null, List.of(), Map.of(), Reached.NONE);
 
     public RunConditions {
         earlierScenarios = List.copyOf(earlierScenarios);
         figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
-    }
-
-    /** Conditions of a run whose situations were not counted. */
-    public RunConditions(@Nullable Saturation saturation, List<String> earlierScenarios, Map<String, Number> figures) {
-        this(saturation, earlierScenarios, figures, Reached.NONE);
-    }
-
-    /** Conditions without figures. */
-    public RunConditions(@Nullable Saturation saturation, List<String> earlierScenarios) {
-        this(saturation, earlierScenarios, Map.of());
     }
 }

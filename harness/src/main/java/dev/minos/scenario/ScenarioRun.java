@@ -13,7 +13,6 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.MissedClients;
-import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
@@ -185,10 +184,10 @@ public final class ScenarioRun {
         List<RunResult> results = new ArrayList<>();
         for (ScenarioRun run : runs) {
             RunVerdict verdict = run.judge(observed.get(results.size()), circumstances.get(results.size()));
-            RunResult result = run.result(verdict);
-            written(() -> AtomicFiles.write(
-                    run.facts.directory().verdict(),
-                    RunJson.verdict(result, verdict.recorded().notes())));
+            Duration took = Duration.ofNanos(run.facts.clock().getAsLong());
+            RunResult result =
+                    new RunResult(run.facts.scenario(), run.facts.directory().path(), took, verdict);
+            written(() -> AtomicFiles.write(run.facts.directory().verdict(), RunJson.verdict(result)));
             results.add(result);
         }
         if (results.get(0).conclusion() == Conclusion.EXPECTED && lease.isEmpty()) {
@@ -305,28 +304,7 @@ public final class ScenarioRun {
         RunningTally tally = observed.tally();
         return tally == null
                 ? Judge.all(observed.history(), facts.scenario(), engine)
-                : observed.online().asModes(facts.scenario()).stream()
-                        .map(mode -> mode.unlessVacuous(tally.vacuity(mode.mode())))
-                        .toList();
-    }
-
-    private RunResult result(RunVerdict verdict) {
-        RunRecord recorded = verdict.recorded();
-        return new RunResult(
-                facts.scenario(),
-                facts.directory().path(),
-                verdict.conclusion(),
-                verdict.sentence(),
-                recorded.operations(),
-                verdict.modes(),
-                recorded.windows(),
-                recorded.online(),
-                Duration.ofNanos(facts.clock().getAsLong()),
-                recorded.lostWrites(),
-                recorded.unexplained(),
-                recorded.conditions(),
-                verdict.cause(),
-                recorded.observations());
+                : observed.online().asModes(facts.scenario(), tally::vacuity);
     }
 
     private String missedClients(Observed observed) throws IOException {

@@ -5,9 +5,10 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.output.JUnitXml;
 import dev.minos.scenario.internal.output.RunJson;
+import dev.minos.scenario.internal.result.RunRecord;
+import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.reuse.ReusePolicy;
 import dev.minos.scenario.internal.reuse.SharedCluster;
-import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -168,21 +169,9 @@ public final class SuiteRun {
     }
 
     private static RunResult result(Scenario scenario, Path path, Conclusion conclusion, String sentence) {
+        Cause cause = conclusion == Conclusion.FAILED ? Cause.TESTBED_FAILURE : Cause.INCONCLUSIVE;
         return new RunResult(
-                scenario,
-                path,
-                conclusion,
-                sentence,
-                0,
-                List.of(),
-                List.of(),
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                RunConditions.NONE,
-                Cause.of(conclusion),
-                Observations.NONE);
+                scenario, path, Duration.ZERO, new RunVerdict(conclusion, cause, sentence, List.of(), RunRecord.NONE));
     }
 
     /** A scenario that is run by itself needs no directory inside another. */
@@ -203,7 +192,7 @@ public final class SuiteRun {
     private RunResult skipped(Scenario scenario, RunDirectory own, String obstacle) {
         String sentence = "Skipped: its faults cannot be injected: " + obstacle + ".";
         RunResult skipped = result(scenario, own.path(), Conclusion.UNKNOWN, sentence);
-        write(own.verdict(), RunJson.verdict(skipped, Notes.of(skipped.observations())));
+        write(own.verdict(), RunJson.verdict(skipped));
         return skipped;
     }
 
@@ -243,7 +232,7 @@ public final class SuiteRun {
             }
             String why = e instanceof IOException ? Reason.of(e) : "The testbed failed: " + e;
             RunResult failed = result(scenario, own.path(), Conclusion.FAILED, why);
-            write(own.verdict(), RunJson.verdict(failed, Notes.of(failed.observations())));
+            write(own.verdict(), RunJson.verdict(failed));
             return failed;
         } finally {
             current = null;

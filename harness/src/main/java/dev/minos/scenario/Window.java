@@ -1,15 +1,14 @@
 package dev.minos.scenario;
 
-import dev.minos.system.ReadMode;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The time in which a fault was active, and what clients did meanwhile.
  *
+ * @param hitsAService whether the fault names a service, such as a store's coordinator
  * @param traffic counts by read mode; everything that changes a key counts as {@code write}
  * @param left whether a majority remained, so that anything could succeed during it
  * @param nodeLocalModes the modes that nodes serve from their own replicas, whatever the fault
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 public record Window(
         int id,
         String fault,
+        boolean hitsAService,
         long fromNanos,
         long toNanos,
         Map<String, Counts> traffic,
@@ -26,29 +26,6 @@ public record Window(
     public Window {
         traffic = Collections.unmodifiableMap(new LinkedHashMap<>(traffic));
         nodeLocalModes = Set.copyOf(nodeLocalModes);
-    }
-
-    /** @deprecated Use the canonical constructor, which takes the read modes. This assumes the standard ones. */
-    @Deprecated(since = "0.3.0")
-    public Window(
-            int id,
-            String fault,
-            long fromNanos,
-            long toNanos,
-            Map<String, Counts> traffic,
-            Left left,
-            Recovery recovery) {
-        this(
-                id,
-                fault,
-                fromNanos,
-                toNanos,
-                traffic,
-                left,
-                recovery,
-                ReadMode.withRole(ReadMode.STANDARD, ReadMode.Role.NODE_LOCAL).stream()
-                        .map(ReadMode::name)
-                        .collect(Collectors.toSet()));
     }
 
     /** Whether every kind of request was served again after it; node-local reads continue regardless. */

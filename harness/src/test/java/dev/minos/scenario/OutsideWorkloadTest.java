@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +17,7 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.scenario.internal.client.ClientContext;
+import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.output.JUnitXml;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.RecordedRun;
@@ -280,7 +282,7 @@ public final class OutsideWorkloadTest {
         Scenario recorded = ScenarioFile.readRecorded(run.scenario());
         assertEquals(WorkloadKind.of(new Pairs("cycle")), recorded.workload().kind());
         assertNotEquals(WorkloadKind.of(new Pairs()), recorded.workload().kind());
-        assertEquals(new SoughtFailure(Set.of("repeatable-read")), SoughtFailure.of(run, recorded));
+        assertEquals("repeatable-read", FailureKind.findings(run.path()).get(0).mode());
     }
 
     @Test
@@ -295,7 +297,7 @@ public final class OutsideWorkloadTest {
         assertEquals(Expectation.VIOLATION, recorded.expected("repeatable-read"));
         Files.writeString(
                 run.verdict(), Files.readString(run.verdict()).replace("Expected a violation in", "Reworded"));
-        assertNull(SoughtFailure.of(run, recorded));
+        assertFalse(new RecordedRun(run.path()).verdict().isStoreFailure());
     }
 
     @ParameterizedTest

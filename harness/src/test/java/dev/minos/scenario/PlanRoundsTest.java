@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;
@@ -108,7 +109,7 @@ final class PlanRoundsTest {
     void aPassHasRunEveryRound() throws Exception {
         RunResult result = run(Flaw.NONE, "rounds: 3");
         assertEquals(3, rounds(result), result.sentence());
-        assertTrue(result.conditions().reached().text().startsWith("3 rounds, "));
+        assertTrue(result.verdict().conditions().reached().text().startsWith("3 rounds, "));
         assertFalse(result.sentence().contains("rounds ran"), result.sentence());
     }
 
@@ -139,8 +140,8 @@ final class PlanRoundsTest {
         assertEquals(1, rounds(result));
         assertNotEquals(Conclusion.EXPECTED, result.conclusion());
         assertTrue(
-                result.observations().untested().toString().contains("only 1 of 5 rounds ran"),
-                result.observations()::toString);
+                result.verdict().notes().sentences(Effect.UNTESTED).toString().contains("only 1 of 5 rounds ran"),
+                result.verdict().notes()::toString);
     }
 
     @Test
@@ -171,7 +172,7 @@ final class PlanRoundsTest {
     }
 
     private static long rounds(RunResult result) {
-        return result.conditions().reached().counts().getOrDefault(Reached.ROUND, 0L);
+        return result.verdict().conditions().reached().counts().getOrDefault(Reached.ROUND, 0L);
     }
 
     private RunResult run(Flaw flaw, String lines) throws Exception {

@@ -3,6 +3,7 @@ package dev.minos.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.Engine;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.internal.client.RunState;
@@ -58,7 +59,7 @@ final class ReadModeRolesTest {
     void anExpectedViolationOfTheNodeLocalModeDoesNotExcuseLostWrites() {
         LostWrites lost = new LostWrites(List.of(new LostWrites.Key("k0", List.of(1), "It is gone.")));
 
-        List<ModeResult> modes = Judge.all(History.builder().build(), SCENARIO);
+        List<ModeResult> modes = Judge.all(History.builder().build(), SCENARIO, Engine.AUTO);
         RunVerdict said = Verdicts.of(
                 modes, new RunRecord(Notes.NONE, lost, OnlineResult.NONE, 0, List.of(), List.of(), RunConditions.NONE));
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.MachineLoad;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Reply;
@@ -38,7 +39,7 @@ final class RunStateTest {
         state.tellOf(tally, () -> Duration.ofSeconds(60).toNanos());
         state.stopClients();
         state.completed(Workload.WRITE, Reply.ok(null, 1, "n1"), 1);
-        assertEquals(List.of(), tally.stalls().observations().storeFailures());
+        assertEquals(List.of(), tally.stalls().sentences(Effect.STORE_FAILED));
         assertTrue(tally.text().startsWith("0 operations"), tally::text);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.Anomaly;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.fault.Plan;
@@ -16,9 +17,11 @@ import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Traffic;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
+import dev.minos.testing.harness.ModeResultBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the testbed concludes, case by case. The matrix of README.md rests on it. */
@@ -103,7 +106,7 @@ final class VerdictsTest {
                         .conclusion());
         assertEquals(
                 Conclusion.UNKNOWN,
-                verdict(scenario, good, traffic(BUSY), Observations.NONE, true).conclusion());
+                verdict(scenario, good, traffic(BUSY), Notes.NONE, true).conclusion());
     }
 
     @Test
@@ -111,14 +114,13 @@ final class VerdictsTest {
         List<ModeResult> good = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE));
         assertEquals(
                 Conclusion.UNKNOWN,
-                verdict(scenario(Expectation.LINEARIZABLE), good, traffic(), Observations.NONE, false)
+                verdict(scenario(Expectation.LINEARIZABLE), good, traffic(), Notes.NONE, false)
                         .conclusion());
     }
 
     @Test
     void aFaultThatDidNotShowMakesTheRunUnknown() {
-        Observations found =
-                new Observations(List.of(), List.of(), List.of("'pause leader' did not apply: no"), false, "");
+        Notes found = Notes.of(Effect.UNTESTED.of("'pause leader' did not apply: no"));
         List<ModeResult> good = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE));
         assertEquals(
                 List.of(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, "'pause leader' did not apply: no."),
@@ -127,8 +129,7 @@ final class VerdictsTest {
 
     @Test
     void nodesThatCrashOrDifferAreViolated() {
-        Observations found =
-                new Observations(List.of("node n2 crashed with exit code 70"), List.of(), List.of(), false, "");
+        Notes found = Notes.of(Effect.STORE_FAILED.of("node n2 crashed with exit code 70"));
         RunVerdict said = verdict(
                 scenario(Expectation.LINEARIZABLE),
                 List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE)),
@@ -161,7 +162,8 @@ final class VerdictsTest {
         Window.Counts ownState = new Window.Counts(50, 50, 0, 0);
         Map<String, Window.Counts> nothing = Map.of("consistent", refused, "write", refused, "stale", ownState);
         long time = Duration.ofSeconds(3).toNanos();
-        Window window = new Window(1, "slow n1", 0, time, nothing, Window.Left.A_MAJORITY, Recovery.NONE);
+        Window window = new Window(
+                1, "slow n1", false, 0, time, nothing, Window.Left.A_MAJORITY, Recovery.NONE, Set.of("stale"));
         assertEquals(
                 Conclusion.EXPECTED,
                 of(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE, isolation(refused)),
@@ -176,11 +178,13 @@ final class VerdictsTest {
         Window readsOnly = new Window(
                 1,
                 "isolate n1",
+                false,
                 0,
                 Duration.ofSeconds(3).toNanos(),
                 Map.of("consistent", served, "write", refused),
                 Window.Left.A_SERVING_MAJORITY,
-                Recovery.NONE);
+                Recovery.NONE,
+                Set.of("stale"));
         assertEquals(Conclusion.UNKNOWN, of(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE, readsOnly));
         assertEquals(
                 Conclusion.EXPECTED,
@@ -234,7 +238,8 @@ final class VerdictsTest {
     void onlyAGeneratedFaultOfAnInstantNeedsNoRequestOfEachKind() {
         Map<String, Window.Counts> onlyWrites =
                 Map.of("consistent", new Window.Counts(0, 0, 0, 0), "write", new Window.Counts(1, 1, 0, 0));
-        Window instant = new Window(1, "kill n1", 0, 1_000_000, onlyWrites, Window.Left.A_MAJORITY, Recovery.NONE);
+        Window instant = new Window(
+                1, "kill n1", false, 0, 1_000_000, onlyWrites, Window.Left.A_MAJORITY, Recovery.NONE, Set.of("stale"));
         List<Clause> gap = List.of(Clause.Kind.IDLE_DURING_FAULTS.saying(
                 "while faults were active, no client attempted a consistent read"));
 
@@ -269,7 +274,8 @@ final class VerdictsTest {
 
     private static Window window(Map<String, Window.Counts> traffic) {
         long time = Duration.ofSeconds(3).toNanos();
-        return new Window(1, "pause n1", 0, time, traffic, Window.Left.A_MAJORITY, Recovery.NONE);
+        return new Window(
+                1, "pause n1", false, 0, time, traffic, Window.Left.A_MAJORITY, Recovery.NONE, Set.of("stale"));
     }
 
     private static Conclusion after(Window... windows) {
@@ -278,14 +284,13 @@ final class VerdictsTest {
             draft.schedule = List.of();
             draft.plan = Plan.parse(List.of("0s +1s pause n1"));
         });
-        return verdict(scenario, good, traffic(windows), Observations.NONE, false)
-                .conclusion();
+        return verdict(scenario, good, traffic(windows), Notes.NONE, false).conclusion();
     }
 
     private static Conclusion of(Map<String, Window.Counts> whole) {
         List<ModeResult> good = List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.LINEARIZABLE));
         Traffic traffic = new Traffic(whole, List.of(BUSY));
-        return verdict(scenario(Expectation.LINEARIZABLE), good, traffic, Observations.NONE, false)
+        return verdict(scenario(Expectation.LINEARIZABLE), good, traffic, Notes.NONE, false)
                 .conclusion();
     }
 
@@ -311,7 +316,7 @@ final class VerdictsTest {
 
     @Test
     void aRemarkEndsTheSentence() {
-        Observations stopped = new Observations(List.of(), List.of(), List.of(), false, "The run was stopped.");
+        Notes stopped = Notes.remark("The run was stopped.");
         assertEquals(
                 List.of(
                         Conclusion.VIOLATED,
@@ -319,21 +324,23 @@ final class VerdictsTest {
                         "Linearizability violation in consistent reads: A read was stale. The run was stopped."),
                 said(Verdicts.of(
                         List.of(mode(Expectation.LINEARIZABLE, ModeResult.Word.VIOLATED)),
-                        RunRecord.NONE.with(Notes.of(stopped)))));
+                        RunRecord.NONE.with(stopped))));
     }
 
     private static RunVerdict verdict(
-            Scenario scenario, List<ModeResult> modes, Traffic traffic, Observations seen, boolean interrupted) {
+            Scenario scenario, List<ModeResult> modes, Traffic traffic, Notes seen, boolean interrupted) {
         return Verdicts.of(
                 modes,
                 RunRecord.NONE
-                        .with(Notes.of(seen))
-                        .with(Notes.of(Observations.of(List.of(), gaps(traffic, scenario))))
+                        .with(seen)
+                        .with(new Notes(gaps(traffic, scenario).stream()
+                                .map(Effect.UNTESTED::of)
+                                .toList()))
                         .with(interrupted ? Notes.of(Effect.INTERRUPTED.of("")) : Notes.NONE));
     }
 
     private static List<Clause> gaps(Traffic traffic, Scenario scenario) {
-        return FinishedRuns.of(scenario, traffic).judged().observations().untestedReasons();
+        return FinishedRuns.of(scenario, traffic).judged().clauses(Effect.UNTESTED);
     }
 
     private static RunRecord recorded(LostWrites lost, OnlineResult online) {
@@ -356,27 +363,22 @@ final class VerdictsTest {
         return new Traffic(Map.of("consistent", many, "write", many, "stale", many), List.of(windows));
     }
 
-    private static Observations trouble(String sentence) {
-        return new Observations(List.of(), List.of(sentence), List.of(), false, "");
+    private static Notes trouble(String sentence) {
+        return Notes.of(Effect.TESTBED_FAILED.of(sentence));
     }
 
     private static Conclusion of(Expectation expectation, ModeResult.Word word, Window... windows) {
-        return verdict(
-                        scenario(expectation),
-                        List.of(mode(expectation, word)),
-                        traffic(windows),
-                        Observations.NONE,
-                        false)
+        return verdict(scenario(expectation), List.of(mode(expectation, word)), traffic(windows), Notes.NONE, false)
                 .conclusion();
     }
 
     private static ModeResult mode(Expectation expectation, ModeResult.Word word) {
-        List<ModeResult.Violation> violations = word == ModeResult.Word.VIOLATED
-                ? List.of(new ModeResult.Violation("k1", "A read was stale.", List.of(1, 2), Map.of(1, "writer"), null))
-                : List.of();
-        String reason = word == ModeResult.Word.UNKNOWN ? "out of time" : null;
-        ModeResult.Size size = new ModeResult.Size(10, 1, 0, 0.5, "zones");
-        return new ModeResult("consistent", word, expectation, size, reason, violations, null, null);
+        Anomaly stale = Anomaly.of(
+                "nonlinearizable", "A read was stale.", new Anomaly.Evidence("operations on k1", List.of(1, 2)));
+        return new ModeResultBuilder("consistent", word, expectation)
+                .anomalies(word == ModeResult.Word.VIOLATED ? List.of(stale) : List.of())
+                .reason(word == ModeResult.Word.UNKNOWN ? "out of time" : null)
+                .build();
     }
 
     private static Window window(long invocations) {
@@ -389,7 +391,16 @@ final class VerdictsTest {
     }
 
     private static Window window(String fault, Window.Left left, Window.Counts counts) {
-        return new Window(1, fault, 0, 10, Map.of("consistent", counts, "write", counts), left, Recovery.NONE);
+        return new Window(
+                1,
+                fault,
+                false,
+                0,
+                10,
+                Map.of("consistent", counts, "write", counts),
+                left,
+                Recovery.NONE,
+                Set.of("stale"));
     }
 
     private static Scenario scenario(Expectation expectation) {

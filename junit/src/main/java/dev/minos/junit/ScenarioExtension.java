@@ -98,8 +98,7 @@ final class ScenarioExtension implements BeforeTestExecutionCallback, ParameterR
             lines.add(result.scenario().name() + " is " + word + ": " + result.sentence());
             result.modes().stream()
                     .filter(mode -> !mode.met() && !mode.anomalies().isEmpty())
-                    .forEach(mode ->
-                            lines.addAll(ViolationText.below(result, ViolationText.of(mode, result.directory()))));
+                    .forEach(mode -> lines.addAll(ViolationText.below(result, mode)));
             lines.addAll(ViolationText.ofNodes(result.directory()));
             lines.add(where(result, seed));
             throw new AssertionFailedError(String.join(System.lineSeparator(), lines));

@@ -3,30 +3,21 @@ package dev.minos.junit;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.cli.SingleRun;
+import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.RunResult;
+import dev.minos.testbed.internal.Testbed;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
 final class ScenarioExtensionTest {
-    private static RunResult ended(Conclusion conclusion) throws IOException {
-        return new RunResult(
-                SingleRun.scenario("healthy", "minos"),
-                Path.of("runs/here"),
-                conclusion,
-                "A sentence.",
-                0,
-                List.of(),
-                List.of(),
-                new OnlineResult(Map.of(), null),
-                Duration.ofSeconds(1));
+    private static RunResult ended(Conclusion conclusion, Cause cause) throws IOException {
+        return new RunResultBuilder(Testbed.scenario("healthy", "minos"), Path.of("runs/here"))
+                .ended(conclusion, cause, "A sentence.")
+                .build();
     }
 
     private static String failure(RunResult result) {
@@ -36,12 +27,12 @@ final class ScenarioExtensionTest {
 
     @Test
     void asExpectedIsGreen() throws IOException {
-        ScenarioExtension.judge(ended(Conclusion.EXPECTED), 7);
+        ScenarioExtension.judge(ended(Conclusion.EXPECTED, Cause.NONE), 7);
     }
 
     @Test
     void violatedIsAFailureThatNamesTheReport() throws IOException {
-        RunResult violated = ended(Conclusion.VIOLATED);
+        RunResult violated = ended(Conclusion.VIOLATED, Cause.ANOMALY);
         String said = failure(violated);
         assertTrue(said.startsWith("healthy is violated: A sentence."), said);
         assertTrue(said.contains("Seed 7; report: "), said);
@@ -50,14 +41,14 @@ final class ScenarioExtensionTest {
 
     @Test
     void unknownIsNeverGreen() throws IOException {
-        RunResult unknown = ended(Conclusion.UNKNOWN);
+        RunResult unknown = ended(Conclusion.UNKNOWN, Cause.INCONCLUSIVE);
         String said = failure(unknown);
         assertTrue(said.contains("unknown, which is not a pass"), said);
     }
 
     @Test
     void aTestbedThatFailedIsAnErrorAndNoFailure() throws IOException {
-        RunResult failed = ended(Conclusion.FAILED);
+        RunResult failed = ended(Conclusion.FAILED, Cause.TESTBED_FAILURE);
         assertThrows(IOException.class, () -> ScenarioExtension.judge(failed, 7));
     }
 }

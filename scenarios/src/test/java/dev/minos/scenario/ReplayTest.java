@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
+import dev.minos.testing.harness.ModeResultBuilder;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,21 +143,10 @@ final class ReplayTest {
                 mode("consistent", ModeResult.Word.LINEARIZABLE, Expectation.LINEARIZABLE),
                 mode("default", ModeResult.Word.VIOLATED, Expectation.VIOLATION),
                 mode("stale", ModeResult.Word.VIOLATED, Expectation.ANY));
-        RunResult fixed = new RunResult(
-                scenario,
-                directory,
-                Conclusion.EXPECTED,
-                "",
-                7,
-                modes,
-                List.of(),
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                RunConditions.NONE,
-                Cause.NONE,
-                Observations.NONE);
+        RunResult fixed = new RunResultBuilder(scenario, directory)
+                .operations(7)
+                .modes(modes)
+                .build();
         assertEquals(
                 List.of(
                         "the run      was violated; reproduced in 0 of 1",
@@ -165,10 +156,7 @@ final class ReplayTest {
     }
 
     private static ModeResult mode(String name, ModeResult.Word verdict, Expectation expectation) {
-        ModeResult.Size size = new ModeResult.Size(7, 1, 0, 0, "zones");
-        ModeResult.Subject subject = new ModeResult.Subject(name + " reads", "", null, true, false);
-        return new ModeResult(
-                name, verdict, expectation, size, null, List.of(), null, null, List.of(), Map.of(), subject);
+        return new ModeResultBuilder(name, verdict, expectation).build();
     }
 
     @Test

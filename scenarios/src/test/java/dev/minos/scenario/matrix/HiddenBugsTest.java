@@ -102,7 +102,7 @@ final class HiddenBugsTest {
         });
         assertEquals(Cause.ANOMALY, result.cause(), result.sentence());
         // Ordinary clients race too, but only in a few of their attempts.
-        long races = result.conditions().reached().counts().getOrDefault("cas-race", 0L);
+        long races = result.verdict().conditions().reached().counts().getOrDefault("cas-race", 0L);
         assertTrue(races >= 50 && races > attempts / 5, races + " races in " + attempts + " attempts");
     }
 

@@ -13,7 +13,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Guarantee;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
@@ -104,13 +104,13 @@ final class TestbedProperties {
         ShapedStore store = new ShapedStore(shape, promises);
         RunResult result = run(scenario, store, 0);
         boolean reportsStall =
-                result.observations().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL);
+                result.verdict().notes().reasons().stream().anyMatch(reason -> reason.kind() == Clause.Kind.STALL);
         // A busy machine can stall any store, but the store's own record must then show it. Half the bound is enough,
         // because the run takes its times later than the store does.
         boolean wasStarved = reportsStall && store.longestOutage().compareTo(RECOVER_WITHIN.dividedBy(2)) > 0;
         boolean stalls = wasStarved || (promises.servesWithAnyMajority(3) && !goesOn);
         String told = shape + " under " + promises + ": " + result.sentence() + " "
-                + result.conditions().reached().text();
+                + result.verdict().conditions().reached().text();
         boolean isRight = result.conclusion() == (stalls || shape.isWrong() ? Conclusion.VIOLATED : Conclusion.EXPECTED)
                 && reportsStall == stalls
                 && told.contains("1 failover") == shape.failsOver()
@@ -164,7 +164,7 @@ final class TestbedProperties {
 
     /** A failure is in the list of checks, and a correct store has had all final checks that its level allows. */
     private static boolean isListed(Cell cell, RunResult result) {
-        List<Check> checks = RunVerdict.of(result).checks();
+        List<Check> checks = result.verdict().checks();
         List<String> passed = checks.stream()
                 .filter(check -> check.status() == Check.Status.PASSED)
                 .map(Check::name)
@@ -175,7 +175,7 @@ final class TestbedProperties {
                                 == (!cell.is("bank") || cell.kind().isRequiredBy(cell.claim()))
                 : checks.stream().anyMatch(check -> check.status() == Check.Status.FAILED)
                         && (cell.misbehaviour() != Misbehaviour.LOCKS_USED_KEYS
-                                || result.observations().storeFailureReasons().stream()
+                                || result.verdict().notes().clauses(Effect.STORE_FAILED).stream()
                                         .anyMatch(reason -> reason.kind() == Clause.Kind.NO_RECOVERY));
     }
 

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioYaml;
@@ -20,6 +17,7 @@ import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.SearchRecord;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import dev.minos.testing.TakesLong;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -183,20 +181,11 @@ final class PrintedEpisodesTest {
     }
 
     private static RunResult withoutVerdict(RunResult run) {
-        return new RunResult(
-                run.scenario(),
-                run.directory(),
-                Conclusion.UNKNOWN,
-                "",
-                0,
-                List.of(),
-                run.windows(),
-                OnlineResult.NONE,
-                run.took(),
-                LostWrites.NONE,
-                List.of(),
-                run.conditions(),
-                Cause.INCONCLUSIVE,
-                Observations.NONE);
+        return new RunResultBuilder(run.scenario(), run.directory())
+                .ended(Conclusion.UNKNOWN, Cause.INCONCLUSIVE, "")
+                .windows(run.windows())
+                .took(run.took())
+                .earlierScenarios(run.verdict().conditions().earlierScenarios())
+                .build();
     }
 }

@@ -7,13 +7,7 @@ import dev.minos.fault.Plan;
 import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.scenario.Cause;
-import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Recovery;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -30,6 +24,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Proxy;
@@ -117,6 +112,7 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
             windows.add(new Window(
                     id,
                     line,
+                    false,
                     id * NANOS,
                     1_200 * NANOS,
                     Map.of("write", new Window.Counts(9, 9, 0, 0)),
@@ -140,21 +136,11 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
                 """.formatted(250 * NANOS));
         Duration took = Duration.ofMillis(millis)
                 .plus(steps.isEmpty() ? episode.timing().time() : Duration.ZERO);
-        return new RunResult(
-                this == HEAVY_RAFT ? withBound(episode) : episode,
-                directory,
-                Conclusion.EXPECTED,
-                "",
-                0,
-                List.of(),
-                windows,
-                OnlineResult.NONE,
-                took,
-                LostWrites.NONE,
-                List.of(),
-                new RunConditions(null, isFirst ? List.of() : List.of("earlier")),
-                Cause.NONE,
-                Observations.NONE);
+        return new RunResultBuilder(this == HEAVY_RAFT ? withBound(episode) : episode, directory)
+                .windows(windows)
+                .took(took)
+                .earlierScenarios(isFirst ? List.of() : List.of("earlier"))
+                .build();
     }
 
     /** Writes in place, because ext4 flushes a file that is emptied and written again. */

@@ -10,7 +10,6 @@ import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.TimeoutTrial;
@@ -127,7 +126,7 @@ final class Calibration {
         boolean hasPassed = result.conclusion() == Conclusion.EXPECTED && gap == null;
         long check =
                 hasPassed && finished.episode().fitted().breaks() && use.owner == null ? finished.checkMillis() : 0;
-        boolean wasOverloaded = RunVerdict.of(result).isUnknownFromOverload();
+        boolean wasOverloaded = result.verdict().isUnknownFromOverload();
         boolean isUsual = use.settings != null && !use.settings.isRelaxed();
         long election = isUsual ? trial.plausible(Measurements.election(result.windows(), changes)) : 0;
         if (finished.episode().aimsAtElections()) {

@@ -5,6 +5,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.EpisodeResult;
 import dev.minos.search.internal.finding.Findings;
@@ -112,7 +113,7 @@ final class EpisodeRecorder {
             List<String> names =
                     episodes.regressions.retriedBy(next, events.strikes().size());
             record(judged.entry(episodes.profile(), finished, gap, List.of(), names, time));
-            suspects.consider(result.observations().untestedReasons(), run, directory.kept(next.number()));
+            suspects.consider(result.verdict().notes().clauses(Effect.UNTESTED), run, directory.kept(next.number()));
             return List.of();
         }
         List<Found> found = findings.add(judged, triage, engine.elapsed(), replays.forKnown(engine.left()));

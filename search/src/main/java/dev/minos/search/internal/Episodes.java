@@ -25,7 +25,6 @@ import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.Workloads;
 import dev.minos.scenario.internal.result.FaultWindow;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.Operations;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
@@ -261,7 +260,7 @@ final class Episodes {
         if (!episode.author().goesFirst() && use.owner == null) {
             picker.spent(episode.fitted().nodes(), result.took());
         }
-        boolean hasStarted = result.conditions().earlierScenarios().isEmpty();
+        boolean hasStarted = result.verdict().conditions().earlierScenarios().isEmpty();
         long ownMillis =
                 Math.max(0, result.took().toMillis() - (hasStarted ? profile().start() : 0));
         Strategy.Outcome outcome = new Strategy.Outcome(
@@ -272,7 +271,7 @@ final class Episodes {
                 Duration.ofMillis(ownMillis),
                 result.conclusion() == Conclusion.EXPECTED && gap == null,
                 finished.conclusion());
-        scheduler.ended(episode.author(), outcome, RunVerdict.of(result).isUnknownFromOverload());
+        scheduler.ended(episode.author(), outcome, result.verdict().isUnknownFromOverload());
         return gap;
     }
 

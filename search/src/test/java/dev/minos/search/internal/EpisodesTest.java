@@ -10,13 +10,7 @@ import dev.minos.fault.Need;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.scenario.Cause;
-import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Recovery;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -40,6 +34,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,6 +203,7 @@ final class EpisodesTest {
         Window away = new Window(
                 1,
                 "isolate n1",
+                false,
                 0,
                 3_000_000_000L,
                 Map.of(),
@@ -227,21 +223,8 @@ final class EpisodesTest {
 
     private static void pass(Episodes episodes, ClusterUse use, PlannedEpisode episode, List<Window> faults, Path run)
             throws IOException {
-        RunResult result = new RunResult(
-                episode.fitted(),
-                run,
-                Conclusion.EXPECTED,
-                "",
-                0,
-                List.of(),
-                faults,
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                new RunConditions(null, List.of()),
-                Cause.NONE,
-                Observations.NONE);
+        RunResult result =
+                new RunResultBuilder(episode.fitted(), run).windows(faults).build();
         assertNull(episodes.ended(
                 use,
                 new FinishedEpisode(

@@ -141,10 +141,6 @@ public record FailureKind(
         return (isSeenByReads && expected == Expectation.LINEARIZABLE) || (key != null && isOfOrder(key, mode));
     }
 
-    public boolean isCrash() {
-        return category == Category.CRASH_LINE || category == Category.EXIT;
-    }
-
     /** Whether the anomaly shows this failure. Lost writes show as anomalies of the modes that forbid them. */
     public boolean covers(ModeResult result, Anomaly anomaly) {
         return equals(LOST_WRITES)

@@ -7,7 +7,6 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.DiskFaults;
-import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,7 +87,7 @@ public final class JUnitXml {
 
     private static Case ofRun(RunResult result) {
         String problem = problem(result.conclusion());
-        List<String> disks = DiskFaults.of(result.directory(), RunVerdict.of(result));
+        List<String> disks = DiskFaults.of(result.directory(), result.verdict());
         String inside = (problem.isEmpty() ? "" : element(problem, result.sentence(), "", disks)) + output(result);
         double millis = result.took().toMillis();
         return new Case(result.scenario().name(), "as expected", millis, problem, inside);
@@ -103,14 +102,14 @@ public final class JUnitXml {
         result.lostWrites()
                 .modes()
                 .forEach(mode -> lines.add("Writes in the mode " + mode.mode() + ": " + mode.text()));
-        result.unexplained().forEach(one -> lines.add("No rule matches " + one.text()));
+        result.verdict().recorded().unexplained().forEach(one -> lines.add("No rule matches " + one.text()));
         return lines.isEmpty() ? "" : "<system-out>" + text(String.join("\n", lines)) + "</system-out>";
     }
 
     private static Case ofMode(RunResult result, ModeResult mode) {
         String scenario = result.scenario().name();
         String name = result.scenario().workload().title(mode.mode());
-        String label = RunVerdict.of(result).status(mode).text();
+        String label = result.verdict().status(mode).text();
         if (mode.met()) {
             String found = text(String.join("\n", AnomalyText.unabridged(mode.anomalies())));
             String output = found.isEmpty() ? "" : "<system-out>" + escape(label) + "\n" + found + "</system-out>";

@@ -22,16 +22,12 @@ import dev.minos.scenario.internal.file.AtomicFiles;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.Figures;
-import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.NotesJson;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
-import dev.minos.scenario.internal.verdict.Note;
-import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,22 +55,13 @@ public final class RunJson {
     }
 
     /** {@code verdict.json}. */
-    public static String verdict(RunResult result, Notes notes) {
-        return pretty(tree(result, notes));
+    public static String verdict(RunResult result) {
+        return pretty(tree(result));
     }
 
-    /** The same for a finished run. Only its directory has the symptoms and traces of its crashes. */
+    /** The fields of {@code verdict.json}. */
     public static ObjectNode tree(RunResult result) {
-        try {
-            RecordedRun run = new RecordedRun(result.directory());
-            return tree(result, run.isFinished() ? run.stored().recorded().notes() : Notes.of(result.observations()));
-        } catch (IOException unreadable) {
-            // The verdict holds without them.
-            return tree(result, Notes.of(result.observations()));
-        }
-    }
-
-    private static ObjectNode tree(RunResult result, Notes notes) {
+        RunVerdict verdict = result.verdict();
         ObjectNode root = JSON.createObjectNode();
         root.put("scenario", result.scenario().name())
                 .put("outcome", result.conclusion().text())
@@ -82,18 +69,14 @@ public final class RunJson {
                 .put("cause", result.cause().text())
                 .put("sentence", result.sentence())
                 .put("operations", result.operations());
-        root.set("observations", RunFiles.fields(result.observations()));
-        ArrayNode reasons = root.withObjectProperty("observations").putArray("reasons");
-        notes.reasons().forEach(one -> reasons.add(reason(one)));
+        root.set("observations", NotesJson.write(verdict.notes()));
         lostWrites(root.putObject("lostWrites"), result.lostWrites());
-        RunVerdict.of(result).writeModes(root);
-        RunVerdict.of(result)
-                .checks()
-                .forEach(check -> root.withArrayProperty("checks").add(RunFiles.fields(check)));
-        DiskFaults.of(result.directory(), RunVerdict.of(result))
+        verdict.writeModes(root);
+        verdict.checks().forEach(check -> root.withArrayProperty("checks").add(RunFiles.fields(check)));
+        DiskFaults.of(result.directory(), verdict)
                 .forEach(text -> root.withArrayProperty("diskFaults").add(text));
         ArrayNode unexplained = root.putArray("unexplainedResponses");
-        result.unexplained().forEach(one -> unexplained.add(RunFiles.fields(one)));
+        verdict.recorded().unexplained().forEach(one -> unexplained.add(RunFiles.fields(one)));
         ObjectNode modes = root.putObject("modes");
         for (ModeResult mode : result.modes()) {
             ObjectNode json = mode(mode).put("promise", mode.subject().claim());
@@ -108,15 +91,9 @@ public final class RunJson {
         if (!result.online().modes().isEmpty()) {
             online(root.putObject("online"), result.online());
         }
-        conditions(root, result.conditions());
+        conditions(root, verdict.conditions());
         Availability.of(result).write(root);
         return root;
-    }
-
-    private static ObjectNode reason(Note reason) {
-        ObjectNode json = ((ObjectNode) RunFiles.fields(reason.clause())).put("symptom", reason.symptom());
-        reason.trace().forEach(json.putArray("trace")::add);
-        return json;
     }
 
     private static void conditions(ObjectNode root, RunConditions conditions) {
@@ -133,8 +110,8 @@ public final class RunJson {
     }
 
     private static void figures(ObjectNode json, Map<String, ? extends Number> figures) {
-        figures.forEach(
-                (name, value) -> json.withObjectProperty("figures").put(name, new BigDecimal(value.toString())));
+        Figures.decimal(figures)
+                .forEach((name, value) -> json.withObjectProperty("figures").put(name, value));
     }
 
     private static void lostWrites(ObjectNode json, LostWrites lost) {
@@ -174,13 +151,8 @@ public final class RunJson {
                 .put("millis", mode.size().millis())
                 .put("engine", mode.size().engine())
                 .put("reason", mode.reason());
-        Map<String, List<String>> details = new LinkedHashMap<>(mode.details());
-        Map<String, BigDecimal> figures = Figures.of(mode);
-        if (!figures.isEmpty()) {
-            details.remove(Figures.DETAIL);
-        }
-        AnomaliesJson.write(json, mode.validity(), mode.anomalies(), details);
-        figures(json, figures);
+        AnomaliesJson.write(json, mode.validity(), mode.anomalies(), mode.details());
+        figures(json, mode.figures());
         ArrayNode violations = json.putArray("counterexamples");
         mode.violations().forEach(violation -> violations.add(violation(violation)));
         ModeResult.StaleReads stale = mode.staleness();

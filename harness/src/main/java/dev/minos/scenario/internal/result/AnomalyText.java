@@ -91,8 +91,7 @@ public final class AnomalyText {
     /** One line for each further fact that a checker reported. {@link #names} has the counts. */
     public static List<String> details(Map<String, List<String>> details) {
         return details.entrySet().stream()
-                .filter(detail ->
-                        !detail.getValue().isEmpty() && !detail.getKey().equals(Figures.DETAIL))
+                .filter(detail -> !detail.getValue().isEmpty())
                 .filter(detail -> !detail.getKey().equals(FOUND)
                         || !detail.getValue().stream().allMatch(COUNT.asMatchPredicate()))
                 .map(detail -> plain(detail.getKey() + ": " + String.join(", ", detail.getValue())))

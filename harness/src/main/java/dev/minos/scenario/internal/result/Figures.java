@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.result;
 
-import dev.minos.checker.CheckResult;
 import dev.minos.scenario.ModeResult;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -10,39 +9,24 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The named numbers of a check or of a run. A mode's result holds them as a detail, each as "name value". */
+/** The named numbers of a check or of a run. */
 public final class Figures {
-    public static final String DETAIL = "figures";
-
-    private static final Pattern FIGURE = Pattern.compile("(.+) (-?\\d+(\\.\\d+)?(E-?\\d{1,3})?)");
     private static final Pattern IN_A_SERIES = Pattern.compile("(.+)-(min|p\\d+|max)-ms");
     private static final Pattern WITH_A_UNIT = Pattern.compile("(.+?)-(msg-count|msgs-per-op|count)");
 
     private Figures() {}
 
-    static CheckResult asDetail(CheckResult check) {
-        return check.figures().isEmpty()
-                ? check
-                : check.withDetail(
-                        DETAIL,
-                        check.figures().entrySet().stream()
-                                .map(figure -> figure.getKey() + " " + figure.getValue())
-                                .toList());
-    }
-
-    public static Map<String, BigDecimal> of(ModeResult mode) {
-        Map<String, BigDecimal> figures = new LinkedHashMap<>();
-        mode.details().getOrDefault(DETAIL, List.of()).stream()
-                .map(FIGURE::matcher)
-                .filter(Matcher::matches)
-                .forEach(figure -> figures.put(figure.group(1), new BigDecimal(figure.group(2))));
-        return figures;
+    /** One type for all numbers, so that a figure is printed the same before and after it is stored. */
+    public static Map<String, BigDecimal> decimal(Map<String, ? extends Number> figures) {
+        Map<String, BigDecimal> decimal = new LinkedHashMap<>();
+        figures.forEach((name, value) -> decimal.put(name, new BigDecimal(value.toString())));
+        return decimal;
     }
 
     /** Those of the modes, and then those of the system. */
     public static Map<String, Number> of(List<ModeResult> modes, Map<String, Number> system) {
         Map<String, Number> all = new LinkedHashMap<>();
-        modes.forEach(mode -> all.putAll(of(mode)));
+        modes.forEach(mode -> all.putAll(mode.figures()));
         all.putAll(system);
         return all;
     }

@@ -19,6 +19,7 @@ import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadState;
 import dev.minos.scenario.internal.claim.Claims;
@@ -27,6 +28,7 @@ import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.ReadMode;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,12 +70,7 @@ public record Judge(
     public record Checked(
             ModeResult result, CheckResult check, @Nullable String vacuous) {}
 
-    /** Each mode of a scenario, with its measures unless the scenario was generated. */
-    public static List<ModeResult> all(History history, Scenario scenario) {
-        return all(history, scenario, Engine.AUTO);
-    }
-
-    /** The same with another engine for a workload of registers. */
+    /** Each mode of a scenario, with its measures unless the scenario was generated. Only registers have a choice of engine. */
     public static List<ModeResult> all(History history, Scenario scenario, Engine engine) {
         CheckOptions options = scenario.workload().kind().isOfRegisters() ? OPTIONS.withEngine(engine) : OPTIONS;
         CheckOptions measuring = RunPolicy.of(scenario).measuresModes() ? OPTIONS.withTimeout(MEASURING) : null;
@@ -113,13 +111,11 @@ public record Judge(
         List<String> opinion = own.details().get(KNOSSOS);
         CheckResult shown = FurtherSends.noted(claims.shown(), history);
         CheckResult check = opinion == null ? shown : shown.withDetail(KNOSSOS, opinion);
-        ModeResult result = result(
-                        mode, subject(workload, mode, own.details()), expectation, Figures.asDetail(check), size)
-                .withBound(bounded.bound());
+        ModeResult result = result(mode, subject(workload, mode, own.details()), expectation, check, size);
         Verdict verdict = own.verdict();
         String vacuous = check.validity() == Validity.UNKNOWN ? WorkloadCheck.vacuity(workload, history, mode) : null;
         if (verdict == null || !isOfRegisters()) {
-            return new Checked(completed(result, null, null, claimed), check, vacuous);
+            return new Checked(completed(result, null, null, bounded.bound(), claimed), check, vacuous);
         }
         History reads = history.withReadsOf(mode);
         ModeResult.StaleReads stale = orNull(() -> staleReads(reads, mode));
@@ -127,7 +123,7 @@ public record Judge(
         ModeConsistency measures = limits == null || stale == null || vacuous != null
                 ? null
                 : orNull(() -> Consistency.measure(mode, reads, limits, verdict));
-        return new Checked(completed(result, stale, measures, claimed), check, vacuous);
+        return new Checked(completed(result, stale, measures, bounded.bound(), claimed), check, vacuous);
     }
 
     /** Whether a mode's check is one of linearizability, on the history without the reads of other modes. */
@@ -210,25 +206,31 @@ public record Judge(
                 null,
                 shown,
                 details(warningsAsDetail(check), shown),
-                subject);
+                Figures.decimal(check.figures()),
+                subject,
+                null,
+                List.of());
     }
 
     /** The same mode with its figures, but without a verdict. */
     public static ModeResult unknown(ModeResult mode, String reason) {
-        CheckResult check = CheckResult.unknown(reason)
-                .withDetail(Figures.DETAIL, mode.details().getOrDefault(Figures.DETAIL, List.of()));
+        CheckResult check = CheckResult.unknown(reason);
+        for (Map.Entry<String, BigDecimal> figure : mode.figures().entrySet()) {
+            check = check.withFigure(figure.getKey(), figure.getValue());
+        }
         return result(mode.mode(), mode.subject(), mode.expectation(), check, mode.size());
     }
 
     public static ModeResult measured(
             ModeResult mode, ModeResult.@Nullable StaleReads stale, @Nullable ModeConsistency measures) {
-        return completed(mode, stale, measures, mode.claims());
+        return completed(mode, stale, measures, mode.bound(), mode.claims());
     }
 
     private static ModeResult completed(
             ModeResult mode,
             ModeResult.@Nullable StaleReads stale,
             @Nullable ModeConsistency measures,
+            @Nullable StalenessBound bound,
             List<Check> claims) {
         return new ModeResult(
                 mode.mode(),
@@ -241,8 +243,9 @@ public record Judge(
                 measures,
                 mode.anomalies(),
                 mode.details(),
+                mode.figures(),
                 mode.subject(),
-                mode.bound(),
+                bound,
                 claims);
     }
 
@@ -261,8 +264,10 @@ public record Judge(
     }
 
     private static ModeResult.Violation violation(Counterexample example) {
+        Map<Integer, Counterexample.Role> types =
+                example.indexes().stream().distinct().collect(Collectors.toMap(index -> index, example::roleOf));
         return new ModeResult.Violation(
-                String.valueOf(example.key()), example.sentence(), example.indexes(), example.roles(), example);
+                String.valueOf(example.key()), example.sentence(), example.indexes(), example.roles(), example, types);
     }
 
     /** Those of the counterexamples that are shown; without counterexamples, the first few of every name. */

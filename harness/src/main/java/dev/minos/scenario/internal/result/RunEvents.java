@@ -42,10 +42,6 @@ public record RunEvents(List<Event> events, List<Strike> strikes, Set<String> te
 
     /** A fault that took effect, and the kinds of event that were in progress at any node when its injection began. */
     public record Strike(int id, String fault, Set<String> during, boolean neededSigkill) {
-        public Strike(int id, String fault, Set<String> during) {
-            this(id, fault, during, false);
-        }
-
         /** The kind of fault that it has tested: a stop that needed SIGKILL was a kill. */
         public String testedVerb() {
             return FaultKind.find(fault)

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.result;
 
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Window;
@@ -33,10 +32,6 @@ public record RunRecord(
 
     public RunRecord with(Notes more) {
         return new RunRecord(notes.and(more), lostWrites, online, operations, windows, unexplained, conditions);
-    }
-
-    public Observations observations() {
-        return notes.observations();
     }
 
     /** The store's failures that no history shows. */

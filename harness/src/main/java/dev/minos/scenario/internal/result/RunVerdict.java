@@ -7,7 +7,7 @@ import dev.minos.scenario.Check;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.RunResult;
+import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.verdict.Checks;
@@ -23,17 +23,12 @@ public record RunVerdict(
         modes = List.copyOf(modes);
     }
 
-    /** The verdict that the public API hands out as a {@link RunResult}. */
-    public static RunVerdict of(RunResult result) {
-        RunRecord recorded = new RunRecord(
-                Notes.of(result.observations()),
-                result.lostWrites(),
-                result.online(),
-                result.operations(),
-                result.windows(),
-                result.unexplained(),
-                result.conditions());
-        return new RunVerdict(result.conclusion(), result.cause(), result.sentence(), result.modes(), recorded);
+    public Notes notes() {
+        return recorded.notes();
+    }
+
+    public RunConditions conditions() {
+        return recorded.conditions();
     }
 
     public @Nullable ModeResult mode(String name) {
@@ -54,13 +49,12 @@ public record RunVerdict(
 
     /** Every check: those of each mode, and then those of the run. Releases before 0.5.0 recorded none of the latter. */
     public List<Check> checks() {
-        return Stream.concat(
-                        modes.stream().flatMap(mode -> Checks.of(mode).stream()), recorded.notes().checks().stream())
+        return Stream.concat(modes.stream().flatMap(mode -> Checks.of(mode).stream()), notes().checks().stream())
                 .toList();
     }
 
     public boolean has(Clause.Kind kind) {
-        return recorded.notes().has(kind);
+        return notes().has(kind);
     }
 
     /** Whether the run is inconclusive, but might have been decided on an idle machine. */

@@ -7,12 +7,10 @@ import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Check;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Recovery;
@@ -21,9 +19,7 @@ import dev.minos.scenario.Saturation;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.WriteModeResult;
-import dev.minos.scenario.internal.verdict.Note;
-import dev.minos.scenario.internal.verdict.Note.Effect;
-import dev.minos.scenario.internal.verdict.Notes;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.UnexplainedResponses;
 import java.time.Duration;
 import java.util.Arrays;
@@ -51,7 +47,7 @@ record VerdictReader(Set<String> nodeLocal) {
         Cause cause = RunFiles.named(json.path("cause"), impliedCause(json, conclusion, modes));
         JsonNode load = json.path("saturation");
         RunRecord recorded = new RunRecord(
-                notes(json.path("observations")),
+                NotesJson.read(json.path("observations")),
                 new LostWrites(
                         lostKeys(json.path("lostWrites")),
                         json.path("writeModes").properties().stream()
@@ -71,18 +67,9 @@ record VerdictReader(Set<String> nodeLocal) {
                                         load.path("schedulingDelayMillis").asDouble(-1))
                                 : null,
                         RunFiles.texts(json.path("earlierScenarios")),
-                        figures(json.path(Figures.DETAIL)),
+                        figures(json.path("figures")),
                         RunFiles.record(json.path("reached"), Reached.class)));
         return new RunVerdict(conclusion, cause, json.path("sentence").asText(""), modes, recorded);
-    }
-
-    private static Note reason(JsonNode json) {
-        Clause clause = RunFiles.record(json, Clause.class);
-        String symptom = json.path("symptom").asText("");
-        Note note = symptom.isEmpty()
-                ? EarlierReleases.note(clause)
-                : Effect.FACT.of(clause).withSymptom(symptom);
-        return note.withTrace(RunFiles.texts(json.path("trace")));
     }
 
     private static Map<String, Number> figures(JsonNode json) {
@@ -91,17 +78,6 @@ record VerdictReader(Set<String> nodeLocal) {
                 .filter(one -> one.getValue().isNumber())
                 .forEach(one -> figures.put(one.getKey(), one.getValue().numberValue()));
         return figures;
-    }
-
-    private static Notes notes(JsonNode json) {
-        Observations read = RunFiles.record(json, Observations.class);
-        List<Note> reasons = json.has("reasons")
-                ? each(json.path("reasons"), VerdictReader::reason)
-                : read.storeFailures().stream()
-                        .map(EarlierReleases::failure)
-                        .map(EarlierReleases::note)
-                        .toList();
-        return Notes.of(read, reasons);
     }
 
     private static List<LostWrites.Key> lostKeys(JsonNode json) {
@@ -149,13 +125,6 @@ record VerdictReader(Set<String> nodeLocal) {
         List<Anomaly> anomalies = each(json.path("anomalies"), VerdictReader::anomaly);
         Map<String, List<String>> details = new LinkedHashMap<>();
         json.path("details").properties().forEach(one -> details.put(one.getKey(), RunFiles.texts(one.getValue())));
-        if (json.has(Figures.DETAIL)) {
-            details.put(
-                    Figures.DETAIL,
-                    json.path(Figures.DETAIL).properties().stream()
-                            .map(one -> one.getKey() + " " + one.getValue())
-                            .toList());
-        }
         boolean isOtherGuarantee = word == ModeResult.Word.KEPT
                 || expectation == Expectation.KEPT
                 || (violations.isEmpty() && !anomalies.isEmpty());
@@ -176,6 +145,7 @@ record VerdictReader(Set<String> nodeLocal) {
                 null,
                 anomalies,
                 details,
+                Figures.decimal(figures(json.path("figures"))),
                 new ModeResult.Subject(
                         name,
                         json.path("promise").asText(""),
@@ -256,9 +226,11 @@ record VerdictReader(Set<String> nodeLocal) {
         }
         Map<String, Long> recovery = new HashMap<>();
         json.path("recoveryMillis").properties().forEach(kind -> recovery.put(kind.getKey(), nanos(kind.getValue())));
+        String fault = json.path("fault").asText();
         return new Window(
                 json.path("id").asInt(),
-                json.path("fault").asText(),
+                fault,
+                FaultTimeline.namesAService(fault),
                 json.path("from").asLong(),
                 json.path("to").asLong(),
                 traffic,

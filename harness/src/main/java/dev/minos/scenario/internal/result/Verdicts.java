@@ -10,10 +10,11 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.verdict.Checks;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.internal.spi.MaelstromTasks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +52,7 @@ public final class Verdicts {
                         Conclusion.FAILED,
                         Cause.TESTBED_FAILURE,
                         "the online and final checks disagree: " + String.join("; ", contradictions));
-        String remark = recorded.observations().remark();
+        String remark = recorded.notes().remarks();
         String sentence = (verdict.sentence() + " " + remark).strip()
                 + verdict.warnings().stream().map(warning -> " " + warning).collect(Collectors.joining());
         return verdict.saying(verdict.conclusion(), verdict.cause(), sentence);
@@ -94,22 +95,23 @@ public final class Verdicts {
     }
 
     private RunVerdict firstThatApplies() {
-        Observations seen = recorded.observations();
+        Notes seen = recorded.notes();
         List<ModeResult> broken = modes.stream()
                 .filter(mode -> !mode.met() && mode.verdict() == ModeResult.Word.VIOLATED)
                 .sorted(Comparator.comparing(Verdicts::isAvailability))
                 .toList();
-        if (!broken.isEmpty() || !seen.storeFailures().isEmpty()) {
+        if (!broken.isEmpty() || seen.has(Effect.STORE_FAILED)) {
             return everyFailure(broken, seen);
         }
-        if (seen.interrupted()) {
+        if (seen.has(Effect.INTERRUPTED)) {
             return verdict(
                     Conclusion.UNKNOWN,
                     Cause.INTERRUPTED,
                     "the run was interrupted; no violation was found before that");
         }
-        if (!seen.testbedFailures().isEmpty()) {
-            return verdict(Conclusion.FAILED, Cause.TESTBED_FAILURE, String.join("; ", seen.testbedFailures()));
+        if (seen.has(Effect.TESTBED_FAILED)) {
+            return verdict(
+                    Conclusion.FAILED, Cause.TESTBED_FAILURE, String.join("; ", seen.sentences(Effect.TESTBED_FAILED)));
         }
         List<String> gaps = gaps();
         if (!gaps.isEmpty()) {
@@ -135,16 +137,16 @@ public final class Verdicts {
     }
 
     /** Names each kind of failure, the cause first. Unavailability follows from any other, so it leads only alone. */
-    private RunVerdict everyFailure(List<ModeResult> broken, Observations seen) {
-        boolean isAnomaly = !broken.isEmpty() && (seen.storeFailures().isEmpty() || !isAvailability(broken.get(0)));
+    private RunVerdict everyFailure(List<ModeResult> broken, Notes seen) {
+        boolean isAnomaly = !broken.isEmpty() && (!seen.has(Effect.STORE_FAILED) || !isAvailability(broken.get(0)));
         String others = broken.stream()
                 .skip(isAnomaly ? 1 : 0)
                 .map(mode -> mode.subject().title())
                 .collect(Collectors.joining(", "));
-        String testbed = seen.interrupted() ? "" : String.join("; ", seen.testbedFailures());
+        String testbed = seen.has(Effect.INTERRUPTED) ? "" : String.join("; ", seen.sentences(Effect.TESTBED_FAILED));
         String text = Stream.of(
                         isAnomaly ? violated(broken.get(0)) : "",
-                        String.join("; ", seen.storeFailures()),
+                        String.join("; ", seen.sentences(Effect.STORE_FAILED)),
                         others.isEmpty() ? "" : "also violated: " + others,
                         testbed.isEmpty() ? "" : "the testbed failed too: " + testbed)
                 .filter(part -> !part.isEmpty())
@@ -161,7 +163,7 @@ public final class Verdicts {
     private String decided() {
         return modes.stream()
                 .filter(mode -> mode.verdict() == ModeResult.Word.KEPT && mode.met())
-                .filter(mode -> recorded.observations().untested().isEmpty())
+                .filter(mode -> !recorded.notes().has(Effect.UNTESTED))
                 .map(mode -> "; " + mode.mode() + ": "
                         + ModeStatus.of(mode, false, Conclusion.EXPECTED).text())
                 .collect(Collectors.joining());
@@ -264,7 +266,7 @@ public final class Verdicts {
 
     /** Why a run without a violation proves nothing. A mode under {@code any} may be undecided, but not every mode. */
     private List<String> gaps() {
-        List<String> gaps = new ArrayList<>(recorded.observations().untested());
+        List<String> gaps = new ArrayList<>(recorded.notes().sentences(Effect.UNTESTED));
         boolean isOnlyReason =
                 gaps.isEmpty() && modes.stream().allMatch(mode -> mode.verdict() == ModeResult.Word.UNKNOWN);
         for (ModeResult mode : modes) {

@@ -10,6 +10,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Reason;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.status.NodeTrack;
+import dev.minos.scenario.internal.verdict.BoundCheck;
 import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The anomalies of a run and the state of its nodes, for the terminal and for a failed JUnit test. */
 public final class ViolationText {
@@ -26,6 +28,7 @@ public final class ViolationText {
     private static final long MAX_HISTORY_BYTES = 100 << 20;
 
     private static final int MAX_ROLES = 8;
+    private static final Set<String> SHOWN_ELSEWHERE = Set.of(BoundCheck.DETAIL, Judge.KNOSSOS);
 
     private ViolationText() {}
 
@@ -35,12 +38,16 @@ public final class ViolationText {
      * @param directory the run's directory
      */
     public static List<String> lines(List<ModeResult> modes, Path directory) {
+        return lines(modes, directory, Set.of());
+    }
+
+    private static List<String> lines(List<ModeResult> modes, Path directory, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
         for (ModeResult mode : modes) {
             if ((mode.expectation() != Expectation.ANY || mode.violatesClaim())
                     && !mode.anomalies().isEmpty()) {
                 separate(lines);
-                of(mode, directory).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
+                of(mode, directory, hidden).forEach(line -> lines.add(line.isEmpty() ? line : "  " + line));
                 separate(lines);
             }
         }
@@ -77,11 +84,14 @@ public final class ViolationText {
         return lines;
     }
 
-    /** These lines without what the run says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
-    public static List<String> below(RunResult result, List<String> lines) {
-        List<String> rest = unquoted(RunVerdict.of(result), lines);
-        rest.removeIf(line -> line.strip().matches("(staleness bound|Knossos): .*"));
-        return rest;
+    /** The {@link #lines} of a run without what it says elsewhere: the quoted anomaly, staleness bounds and Knossos' opinion. */
+    public static List<String> below(RunResult result) {
+        return unquoted(result.verdict(), lines(result.modes(), result.directory(), SHOWN_ELSEWHERE));
+    }
+
+    /** The same for the anomalies of one mode, without indentation. */
+    public static List<String> below(RunResult result, ModeResult mode) {
+        return unquoted(result.verdict(), of(mode, result.directory(), SHOWN_ELSEWHERE));
     }
 
     /** These lines without the anomaly that the verdict's sentence quotes. */
@@ -104,8 +114,8 @@ public final class ViolationText {
         return text.contains(" ") && sentence.contains(text) ? text : "";
     }
 
-    /** The anomalies of one mode, without indentation. */
-    public static List<String> of(ModeResult mode, Path directory) {
+    /** The anomalies of one mode, and its details except the hidden ones. */
+    private static List<String> of(ModeResult mode, Path directory, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
         lines.add(ModeStatus.Kind.ofViolation(mode).note() + " violation in " + mode.mode() + ":");
         List<Operation> cited = List.of();
@@ -134,7 +144,9 @@ public final class ViolationText {
             }
         }
         lines.addAll(roles(cited, directory));
-        lines.addAll(AnomalyText.details(mode.details()));
+        Map<String, List<String>> details = new LinkedHashMap<>(mode.details());
+        details.keySet().removeAll(hidden);
+        lines.addAll(AnomalyText.details(details));
         return lines;
     }
 

@@ -164,7 +164,7 @@ final class ClusterTrials implements Trials, AutoCloseable {
 
     private static Trial measured(Outcome outcome, RunResult result) {
         RunInfo info = RunInfo.of(result);
-        long rounds = result.conditions().reached().counts().getOrDefault(Reached.ROUND, 1L);
+        long rounds = result.verdict().conditions().reached().counts().getOrDefault(Reached.ROUND, 1L);
         long nanos = info.endedNanos()
                 - info.begunNanos()
                 - result.scenario().timing().warmUp().toNanos();

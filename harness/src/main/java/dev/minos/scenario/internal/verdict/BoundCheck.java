@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param shown the result to report: the counterexamples to a violated bound replace those that a scenario may allow
  */
 public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
+    /** The detail of a mode that says whether it kept its bound. */
+    public static final String DETAIL = "staleness bound";
+
     /** @param own the result of the workload's checker for the mode */
     public static BoundCheck of(
             Workload workload, String mode, History history, CheckResult own, CheckOptions options) {
@@ -70,7 +73,7 @@ public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
         };
         StalenessBound bound = new StalenessBound(limit, status, check.reason());
         CheckResult shown = status == Status.VIOLATED ? check : own;
-        return new BoundCheck(bound, shown.withDetail("staleness bound", List.of(bound.text())));
+        return new BoundCheck(bound, shown.withDetail(DETAIL, List.of(bound.text())));
     }
 
     /** For a run that cannot test the bound; null if none is claimed. A scenario that asks for the bound cannot pass. */

@@ -70,8 +70,13 @@ public final class FaultTimeline {
 
         /** An isolated node loses the services too, but the other nodes keep them. */
         boolean hitsAService() {
-            return fault.contains(Services.PREFIX);
+            return namesAService(fault);
         }
+    }
+
+    /** Whether a fault's line, as the files of a run have it, names a service. */
+    public static boolean namesAService(String line) {
+        return line.contains(Services.PREFIX);
     }
 
     /** @param forgetful whether what has been healed is forgotten, as it must be in a run without end */

@@ -2,7 +2,6 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -14,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Notes in the order of the verdict's sentence. The public {@link Observations} are made from them, and only here. */
+/** Notes in the order of the verdict's sentence. */
 public record Notes(List<Note> all) {
     public static final Notes NONE = new Notes(List.of());
 
@@ -49,6 +48,10 @@ public record Notes(List<Note> all) {
         return with(effect).stream().map(Note::sentence).toList();
     }
 
+    public List<Clause> clauses(Effect effect) {
+        return with(effect).stream().map(Note::clause).toList();
+    }
+
     public boolean has(Effect effect) {
         return !with(effect).isEmpty();
     }
@@ -68,20 +71,14 @@ public record Notes(List<Note> all) {
                 and(end).all.stream().map(note -> note.about(check, "")).toList());
     }
 
-    /** Those that {@link Observations#reasons} lists. */
+    /** Those that {@code verdict.json} lists as data. */
     public List<Note> reasons() {
         return all.stream().filter(note -> REASONS.contains(note.effect())).toList();
     }
 
-    public Observations observations() {
-        return new Observations(
-                sentences(Effect.STORE_FAILED),
-                sentences(Effect.TESTBED_FAILED),
-                sentences(Effect.UNTESTED),
-                has(Effect.INTERRUPTED),
-                String.join(" ", sentences(Effect.REMARK)),
-                reasons().stream().map(Note::clause).toList(),
-                checks());
+    /** The sentences that follow the verdict; may be empty. */
+    public String remarks() {
+        return String.join(" ", sentences(Effect.REMARK));
     }
 
     /** A failure counts even if the check was incomplete, and a check passes only if nothing stood in its way. */
@@ -104,38 +101,5 @@ public record Notes(List<Note> all) {
                 .flatMap(effect -> sentences(effect).stream())
                 .findFirst()
                 .orElse(null);
-    }
-
-    public static Notes of(Observations stored) {
-        return of(stored, stored.reasons().stream().map(Effect.FACT::of).toList());
-    }
-
-    /**
-     * The inverse of {@link #observations}. The stored form lists a reason twice, as a sentence under its effect and as data.
-     *
-     * @param reasons those of the observations, with their symptoms and traces
-     */
-    public static Notes of(Observations stored, List<Note> reasons) {
-        List<Note> facts = new ArrayList<>(reasons);
-        List<Note> notes = new ArrayList<>();
-        stored.storeFailures().forEach(sentence -> notes.add(take(facts, sentence, Effect.STORE_FAILED)));
-        stored.untested().forEach(sentence -> notes.add(take(facts, sentence, Effect.UNTESTED)));
-        notes.addAll(facts);
-        if (stored.interrupted()) {
-            notes.add(Effect.INTERRUPTED.of(""));
-        }
-        stored.checks().forEach(check -> notes.add(Checks.note(check)));
-        return new Notes(notes)
-                .and(Effect.TESTBED_FAILED.ofAll(stored.testbedFailures()))
-                .and(remark(stored.remark()));
-    }
-
-    private static Note take(List<Note> reasons, String sentence, Effect effect) {
-        Note reason = reasons.stream()
-                .filter(one -> one.sentence().equals(sentence))
-                .findFirst()
-                .orElse(effect.of(sentence));
-        reasons.remove(reason);
-        return reason.with(effect);
     }
 }

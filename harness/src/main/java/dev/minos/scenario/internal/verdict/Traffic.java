@@ -42,6 +42,7 @@ public record Traffic(Map<String, Window.Counts> whole, List<Window> windows) {
         return new Window(
                 window.id(),
                 window.fault(),
+                window.hitsAService(),
                 window.fromNanos(),
                 window.toNanos(),
                 window.traffic(),

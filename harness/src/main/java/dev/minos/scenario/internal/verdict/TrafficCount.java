@@ -121,6 +121,7 @@ public final class TrafficCount {
         return new Window(
                 id,
                 window.fault.fault(),
+                window.fault.hitsAService(),
                 from,
                 window.toNanos,
                 new LinkedHashMap<>(window.counts),

@@ -2,23 +2,20 @@ package dev.minos.scenario.internal.failure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.result.Limits;
-import dev.minos.scenario.internal.result.RunFiles;
+import dev.minos.scenario.internal.result.NotesJson;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +35,9 @@ final class StoreFailuresTest {
         assertEquals(refusal, exit("802:M bad format in log.2"));
         assertNotEquals(silent, refusal);
         assertNotEquals(refusal, exit("checksum mismatch"));
-        assertTrue(silent.isCrash() && refusal.isCrash());
+        assertEquals(
+                List.of(FailureKind.Category.EXIT, FailureKind.Category.EXIT),
+                List.of(silent.category(), refusal.category()));
     }
 
     private static String releasedKeyAfter(String log, Path nodes) throws IOException {
@@ -97,6 +96,10 @@ final class StoreFailuresTest {
         assertEquals(key, key(new Clause(kind, "in other words", read.node(), read.exitCode(), read.logged())));
     }
 
+    private static ObjectNode observations(Clause failure) {
+        return (ObjectNode) NotesJson.write(Notes.of(Effect.STORE_FAILED.of(failure)));
+    }
+
     private static String key(Clause failure) {
         return StoreFailures.kinds(List.of(Effect.STORE_FAILED.of(failure)), Path.of("nodes"))
                 .get(0)
@@ -106,8 +109,7 @@ final class StoreFailuresTest {
     @Test
     void theStoredReasonDecidesAndTheSentenceOnlyInAnOldFile(@TempDir Path run) throws IOException {
         String sentence = "the replicas still differ 30 s after the last write";
-        ObjectNode observations = (ObjectNode)
-                RunFiles.fields(Observations.of(List.of(Clause.Kind.NO_RECOVERY.saying(sentence)), List.of()));
+        ObjectNode observations = observations(Clause.Kind.NO_RECOVERY.saying(sentence));
         assertEquals("no-recovery", observations.at("/reasons/0/kind").asText());
         assertEquals("no-recovery", storedKey(run, observations));
 
@@ -122,7 +124,7 @@ final class StoreFailuresTest {
     void aStaleKeyOfAnEarlierEpisodeIsKnownByItsSymptomAndInAnOldFileByItsSentence(@TempDir Path run)
             throws IOException {
         Clause stale = Clause.Kind.CHANGED_KEY.saying("a key of an earlier episode was stale in m reads: k0");
-        ObjectNode observations = (ObjectNode) RunFiles.fields(Observations.of(List.of(stale), List.of()));
+        ObjectNode observations = observations(stale);
         assertEquals("m/order/stale-read", storedKey(run, observations));
 
         observations.putArray("storeFailures").add("reworded");
@@ -145,11 +147,10 @@ final class StoreFailuresTest {
                 StoreFailures.kinds(List.of(reworded), Path.of("nodes")).get(0).key());
     }
 
-    /** A record pattern in a user's program names every component. */
     @Test
-    void aStoredSymptomIsTheKeyButNoComponentOfThePublicClause(@TempDir Path run) throws IOException {
+    void aStoredSymptomIsTheKey(@TempDir Path run) throws IOException {
         Clause crash = new Clause(Clause.Kind.EXIT, "n1 crashed", "n1", 2, "panic: nil");
-        ObjectNode observations = (ObjectNode) RunFiles.fields(Observations.of(List.of(crash), List.of()));
+        ObjectNode observations = observations(crash);
         observations
                 .withObject("/reasons/0")
                 .put("symptom", "crashed/nil")
@@ -157,11 +158,6 @@ final class StoreFailuresTest {
                 .add("at load");
         assertEquals("crashed/nil", storedKey(run, observations));
         assertEquals(List.of("at load"), FailureKind.findings(run).get(0).trace());
-        assertEquals(
-                List.of("kind", "sentence", "node", "exitCode", "logged"),
-                Stream.of(Clause.class.getRecordComponents())
-                        .map(RecordComponent::getName)
-                        .toList());
     }
 
     private static String storedKey(Path run, ObjectNode observations) throws IOException {

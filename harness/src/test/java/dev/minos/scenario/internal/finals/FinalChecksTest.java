@@ -8,7 +8,6 @@ import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
@@ -265,9 +264,8 @@ final class FinalChecksTest {
                 lost = all.lost();
                 Notes judged = all.judged(true, new MachineLoad(System::nanoTime));
                 untested = judged.sentences(Note.Effect.UNTESTED);
-                Observations found = judged.observations();
-                statuses = found.checks().stream().map(Check::status).toList();
-                return found.storeFailures();
+                statuses = judged.checks().stream().map(Check::status).toList();
+                return judged.sentences(Note.Effect.STORE_FAILED);
             }
         }
     }

@@ -10,21 +10,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
-import dev.minos.scenario.Cause;
-import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.result.Availability.Scope;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -194,21 +188,9 @@ final class AvailabilityTest {
                 time: 1s
                 expect: {consistent: linearizable}
                 """);
-        return new RunResult(
-                scenario,
-                files.write(Files.createDirectory(directory.resolve(name))),
-                Conclusion.EXPECTED,
-                "",
-                1,
-                List.of(),
-                List.of(),
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                RunConditions.NONE,
-                Cause.NONE,
-                Observations.NONE);
+        return new RunResultBuilder(scenario, files.write(Files.createDirectory(directory.resolve(name))))
+                .operations(1)
+                .build();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.minos.scenario.internal.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.checker.Engine;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.ModeResult;
@@ -32,7 +33,7 @@ final class InventedValueTest {
         history.invoke(1, "write", "x", "a").ok(1);
         history.in("consistent").invoke(2, "read", key).ok(2, value);
 
-        ModeResult mode = Judge.all(history.build(), ScenarioFile.parse("s.yaml", SCENARIO))
+        ModeResult mode = Judge.all(history.build(), ScenarioFile.parse("s.yaml", SCENARIO), Engine.AUTO)
                 .get(0);
 
         assertEquals(ModeResult.Word.VIOLATED, mode.verdict());

@@ -10,6 +10,7 @@ import dev.minos.scenario.Expectation;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.Reached;
 import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Window;
@@ -42,7 +43,7 @@ final class LateDeliveryTest {
     @Test
     void afterAFaultOnlyTheMedianCounts() {
         Window cut = new Window(
-                1, "isolate n0", 0, 1, Map.of(), Window.Left.A_MAJORITY, new Recovery(0, Map.of()), Set.of());
+                1, "isolate n0", false, 0, 1, Map.of(), Window.Left.A_MAJORITY, new Recovery(0, Map.of()), Set.of());
         assertEquals(
                 Conclusion.VIOLATED, verdict("lost-element", 5000, 1, 45, cut).conclusion());
         assertEquals(
@@ -56,7 +57,7 @@ final class LateDeliveryTest {
         ModeResult mode = Judge.result("client", subject, Expectation.KEPT, check, Judge.size(check, 1, "", 0));
         Map<String, Number> figures =
                 Map.of("all-msg-count", messages, "added-delay-p50-ms", medianMillis, "added-delay-p99-ms", p99Millis);
-        RunConditions conditions = new RunConditions(null, List.of(), figures);
+        RunConditions conditions = new RunConditions(null, List.of(), figures, Reached.NONE);
         return Verdicts.of(
                 List.of(mode),
                 new RunRecord(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
-import java.util.List;
+import dev.minos.testing.harness.ModeResultBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,17 +22,16 @@ class ModeStatusTest {
         "VIOLATED, ANY, 3, stale reads (allowed)"
     })
     void aViolationIsLabelledByItsExpectation(ModeResult.Word word, Expectation expected, long stale, String text) {
-        ModeResult.Size size = new ModeResult.Size(10, 1, 0, 0, "");
         ModeResult.StaleReads reads = new ModeResult.StaleReads(10, stale, 0, 0, 0, 0);
-        ModeResult mode = new ModeResult("default", word, expected, size, null, List.of(), reads, null);
+        ModeResult mode = new ModeResultBuilder("default", word, expected)
+                .staleness(reads)
+                .build();
         assertEquals(text, ModeStatus.of(mode, false, Conclusion.EXPECTED).text());
     }
 
     @Test
     void lostWritesAreNeverCalledAllowed() {
-        ModeResult.Size size = new ModeResult.Size(10, 1, 0, 0, "");
-        ModeResult mode =
-                new ModeResult("stale", ModeResult.Word.VIOLATED, Expectation.ANY, size, null, List.of(), null, null);
+        ModeResult mode = new ModeResultBuilder("stale", ModeResult.Word.VIOLATED, Expectation.ANY).build();
         assertEquals(
                 "lost writes (unexpected)",
                 ModeStatus.of(mode, true, Conclusion.VIOLATED).text());

@@ -6,6 +6,7 @@ import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.testing.harness.ModeResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,10 +40,10 @@ class ViolationTextTest {
                 {"time":20,"node":"n2","role":"follower","term":7}
                 {"time":30,"node":"n2","role":"leader","term":8}
                 """);
-        List<String> lines = ViolationText.of(violated("scan", Expectation.KEPT), directory);
+        List<String> lines = ViolationText.lines(List.of(violated("scan", Expectation.KEPT)), directory);
         assertEquals(
-                "#4: Around that time, n2 was a follower in term 7, then the leader in term 8.",
-                lines.get(lines.size() - 2));
+                "  #4: Around that time, n2 was a follower in term 7, then the leader in term 8.",
+                lines.get(lines.size() - 3));
     }
 
     @Test
@@ -146,16 +147,9 @@ class ViolationTextTest {
 
     private static ModeResult violated(String mode, Expectation expectation) {
         Anomaly anomaly = Anomaly.of("read-skew", "The total was 97.", new Anomaly.Evidence("it saw 47", List.of(4)));
-        return new ModeResult(
-                mode,
-                ModeResult.Word.VIOLATED,
-                expectation,
-                new ModeResult.Size(1, 0, 0, 0, ""),
-                null,
-                List.of(),
-                null,
-                null,
-                List.of(anomaly),
-                Map.of("refuted", List.of("serializable")));
+        return new ModeResultBuilder(mode, ModeResult.Word.VIOLATED, expectation)
+                .anomalies(List.of(anomaly))
+                .details(Map.of("refuted", List.of("serializable")))
+                .build();
     }
 }

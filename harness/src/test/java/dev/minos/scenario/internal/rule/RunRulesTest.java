@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Clause;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.Note.Effect;
-import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Traffic;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +43,7 @@ final class RunRulesTest {
         assertEquals(Check.Status.NOT_MADE, status(run, Checks.CRASHES));
         run.doubtful = List.of(Effect.STORE_FAILED.of("the log of n1 reports a crash"));
         assertFalse(run.judged().has(Effect.STORE_FAILED));
-        assertTrue(run.judged().observations().remark().endsWith("the log of n1 reports a crash."));
+        assertTrue(run.judged().remarks().endsWith("the log of n1 reports a crash."));
     }
 
     @Test
@@ -53,7 +51,7 @@ final class RunRulesTest {
         FinishedRuns run = calm();
         run.processDeaths = List.of("line 6 of n1: ** {{badmatch,error},");
         assertFalse(run.judged().has(Effect.STORE_FAILED));
-        assertTrue(run.judged().observations().remark().contains("badmatch"));
+        assertTrue(run.judged().remarks().contains("badmatch"));
         assertEquals(
                 Clause.Kind.PROCESS_DIED, run.judged().with(Effect.FACT).get(0).kind());
     }
@@ -63,22 +61,13 @@ final class RunRulesTest {
         FinishedRuns run = calm();
         run.outside = List.of(new ClusterFacts.OutsideFile("n1", "pid", false));
         assertFalse(run.judged().has(Effect.UNTESTED));
-        assertTrue(run.judged().observations().remark().contains("'pid' of n1"));
+        assertTrue(run.judged().remarks().contains("'pid' of n1"));
 
         run.outside = List.of(run.outside.get(0), new ClusterFacts.OutsideFile("n2", "log", true));
         assertEquals(
                 List.of(
                         "the disk faults cannot reach what is outside the data directory, such as 'log' of n2, with the clients' keys; move that into {data}"),
                 run.judged().sentences(Effect.UNTESTED));
-    }
-
-    @Test
-    void storedObservationsGiveTheSameNotes() {
-        FinishedRuns run = calm();
-        run.interrupted = true;
-        run.outside = List.of(new ClusterFacts.OutsideFile("n2", "log", true));
-        Observations stored = run.judged().observations();
-        assertEquals(stored, Notes.of(stored).observations());
     }
 
     private static FinishedRuns calm() {

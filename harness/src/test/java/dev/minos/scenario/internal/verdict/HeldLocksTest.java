@@ -76,7 +76,7 @@ final class HeldLocksTest {
             Reply reply = i % freedAt == 0 ? Reply.ok(null, i, "n1") : Reply.fail(Reply.MISMATCH, "n1");
             tally.completed("write", reply, Math.max(0, i - 1) * TICK, i * TICK + 1);
         }
-        assertEquals(stalls, tally.stalls().observations().storeFailures().size());
+        assertEquals(stalls, tally.stalls().sentences(Effect.STORE_FAILED).size());
     }
 
     @ParameterizedTest

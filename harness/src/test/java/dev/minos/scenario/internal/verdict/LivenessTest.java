@@ -13,6 +13,7 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
@@ -54,8 +55,8 @@ final class LivenessTest {
             tally.completed("write", Reply.ok(null, i, "n1"), 3L * (i - 1) * second, 3L * i * second);
         }
 
-        String remark = tally.stalls().observations().remark();
-        assertEquals(List.of(), tally.stalls().observations().storeFailures());
+        String remark = tally.stalls().remarks();
+        assertEquals(List.of(), tally.stalls().sentences(Effect.STORE_FAILED));
         assertTrue(remark.startsWith("Outage: no write was acknowledged for 3.0 s between 0.0 s and 3.0 s."), remark);
         assertTrue(remark.endsWith("between 27.0 s and 30.0 s. Further outages: 30."), remark);
     }
@@ -194,12 +195,12 @@ final class LivenessTest {
             assertEquals(new Window.Counts(2, 1, 0, 0), window.traffic().get("write"));
             assertEquals(new Window.Counts(2, 0, 1, 0), window.traffic().get("consistent"));
             assertEquals(Window.Left.A_MAJORITY, window.left());
-            assertEquals(List.of(), tally.stalls().observations().storeFailures());
+            assertEquals(List.of(), tally.stalls().sentences(Effect.STORE_FAILED));
             tally.completed("consistent", INFO, 260, 499);
-            assertEquals(List.of(), tally.stalls().observations().storeFailures());
+            assertEquals(List.of(), tally.stalls().sentences(Effect.STORE_FAILED));
             tally.completed("consistent", INFO, 260, 500);
             tally.completed("consistent", INFO, 260, 510);
-            assertEquals(1, tally.stalls().observations().storeFailures().size());
+            assertEquals(1, tally.stalls().sentences(Effect.STORE_FAILED).size());
         }
     }
 

@@ -3,8 +3,8 @@ package dev.minos.scenario.internal.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Sends;
@@ -56,10 +56,10 @@ final class SilencesTest {
             }
         }
 
-        Observations seen = tally.stalls().observations();
+        Notes seen = tally.stalls();
         assertEquals(
-                expected,
-                !seen.storeFailures().isEmpty() ? "failed" : seen.untested().isEmpty() ? "passed" : "unknown");
-        seen.untested().forEach(why -> assertTrue(why.contains("because Minos sent no such request for"), why));
+                expected, seen.has(Effect.STORE_FAILED) ? "failed" : seen.has(Effect.UNTESTED) ? "unknown" : "passed");
+        seen.sentences(Effect.UNTESTED)
+                .forEach(why -> assertTrue(why.contains("because Minos sent no such request for"), why));
     }
 }

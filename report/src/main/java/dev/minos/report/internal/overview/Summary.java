@@ -76,9 +76,7 @@ public final class Summary {
 
     private List<Markup> warnings() {
         return runs.stream()
-                .flatMap(run -> MissedClients.in(
-                                run.judgement().recorded().observations().remark())
-                        .stream()
+                .flatMap(run -> MissedClients.in(run.judgement().notes().remarks()).stream()
                         .map(warning -> (runs.size() > 1 ? run.name() + ": " : "") + warning))
                 .limit(MAX_NAMED)
                 .map(text -> Markup.of("<p><strong>{}</strong></p>", Formats.visible(text, 400)))

@@ -4,8 +4,9 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,12 +20,12 @@ record FindingsSection(RunVerdict judgement, List<String> warnings) {
 
     /** The end of the verdict's sentence, which the page omits for a pass and may cut off after an anomaly. */
     private List<Markup> notes() {
-        Observations seen = judgement.recorded().observations();
+        Notes seen = judgement.notes();
         List<Markup> notes = new ArrayList<>();
         if (judgement.cause() == Cause.ANOMALY) {
-            seen.storeFailures().forEach(text -> notes.add(warning("The store also failed: " + text)));
-        } else if (judgement.cause() == Cause.NONE && !seen.remark().isEmpty()) {
-            notes.add(Markup.of("<p>{}</p>", Formats.visible(seen.remark(), 2000)));
+            seen.sentences(Effect.STORE_FAILED).forEach(text -> notes.add(warning("The store also failed: " + text)));
+        } else if (judgement.cause() == Cause.NONE && !seen.remarks().isEmpty()) {
+            notes.add(Markup.of("<p>{}</p>", Formats.visible(seen.remarks(), 2000)));
         }
         warnings.forEach(text -> notes.add(warning(text)));
         return notes;

@@ -138,11 +138,11 @@ public final class RunSection {
     /** The system's own figures come first, because limits such as that on messages per operation judge them. */
     private Markup figures() {
         Map<String, String> rows = new LinkedHashMap<>();
-        addFigures(rows, run.judgement().recorded().conditions().figures(), "");
+        addFigures(rows, run.judgement().conditions().figures(), "");
         List<ModeResult> modes = run.judgement().modes().stream()
-                .filter(mode -> !Figures.of(mode).isEmpty())
+                .filter(mode -> !mode.figures().isEmpty())
                 .toList();
-        modes.forEach(mode -> addFigures(rows, Figures.of(mode), modes.size() > 1 ? " (" + mode.mode() + ")" : ""));
+        modes.forEach(mode -> addFigures(rows, mode.figures(), modes.size() > 1 ? " (" + mode.mode() + ")" : ""));
         return Markup.when(!rows.isEmpty(), Page.facts("Figures", rows));
     }
 

@@ -5,7 +5,6 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunInfo;
@@ -81,11 +80,11 @@ public final class VerdictMarkup {
                 mode.anomalies().stream().map(Anomaly::name).distinct().collect(Collectors.joining(", ")), 200);
     }
 
-    /** The further facts that the checker reported, each after a space. Level, figures and warnings stand elsewhere. */
+    /** The further facts that the checker reported, each after a space. The level and the warnings stand elsewhere. */
     public static String details(ModeResult mode) {
         return mode.details().entrySet().stream()
                 .filter(detail -> !detail.getValue().isEmpty())
-                .filter(detail -> !List.of(Judge.WARNINGS, Figures.DETAIL).contains(detail.getKey()))
+                .filter(detail -> !detail.getKey().equals(Judge.WARNINGS))
                 .filter(detail -> !detail.getKey().equals(CheckContext.LEVEL)
                         || !String.join(", ", detail.getValue())
                                 .equals(mode.subject().level()))

@@ -6,7 +6,6 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Saturation;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Figures;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.system.Guarantee;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,19 +17,19 @@ final class ConditionsText {
     private ConditionsText() {}
 
     static List<String> of(RunResult result) {
-        List<String> lines = new ArrayList<>(
-                Figures.lines(Figures.of(result.modes(), result.conditions().figures())));
+        List<String> lines = new ArrayList<>(Figures.lines(
+                Figures.of(result.modes(), result.verdict().conditions().figures())));
         // The table of modes speaks only of linearizability.
-        RunVerdict.of(result).checks().stream()
+        result.verdict().checks().stream()
                 .filter(check ->
                         check.status() == Check.Status.PASSED && check.name().equals(Guarantee.READ_AFTER_WRITE.text()))
                 .forEach(check -> lines.add(AnomalyText.plain("read-after-write held for " + check.mode() + " reads")));
-        Saturation saturation = result.conditions().saturation();
+        Saturation saturation = result.verdict().conditions().saturation();
         if (saturation != null && saturation.saturated()) {
             lines.add("the machine was saturated (" + saturation.text()
                     + "): latencies reflect the machine, not the store");
         }
-        List<String> earlier = result.conditions().earlierScenarios();
+        List<String> earlier = result.verdict().conditions().earlierScenarios();
         if (!earlier.isEmpty() && result.conclusion() != Conclusion.EXPECTED) {
             lines.add("cluster reused from " + String.join(", ", earlier)
                     + "; --fresh-clusters starts a new one for each scenario");
@@ -41,7 +40,7 @@ final class ConditionsText {
     /** The checks that a run which passed has not made, a line for each reason. */
     static List<String> notChecked(RunResult result) {
         Map<String, String> byReason = new LinkedHashMap<>();
-        for (Check check : RunVerdict.of(result).checks()) {
+        for (Check check : result.verdict().checks()) {
             if (result.conclusion() == Conclusion.EXPECTED
                     && check.status() == Check.Status.NOT_MADE
                     && !result.sentence().contains(check.reason())) {

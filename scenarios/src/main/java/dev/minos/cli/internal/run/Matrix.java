@@ -7,7 +7,6 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.ModeStatus;
-import dev.minos.scenario.internal.result.RunVerdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,7 +39,7 @@ final class Matrix {
         // A mode that few scenarios have gets a line below their rows, so that the table does not wrap.
         modes.removeIf(mode -> 10
                         * results.stream()
-                                .filter(result -> RunVerdict.of(result).mode(mode) != null)
+                                .filter(result -> result.verdict().mode(mode) != null)
                                 .count()
                 < results.size());
         Map<String, Integer> widths = new HashMap<>();
@@ -122,7 +121,7 @@ final class Matrix {
             case UNKNOWN -> YELLOW;
             case FAILED, VIOLATED -> RED;
         };
-        return paint(colour, RunVerdict.of(result).outcome());
+        return paint(colour, result.verdict().outcome());
     }
 
     private String lost(RunResult result) {
@@ -148,7 +147,7 @@ final class Matrix {
     }
 
     private static String word(RunResult result, ModeResult mode) {
-        ModeStatus status = RunVerdict.of(result).status(mode);
+        ModeStatus status = result.verdict().status(mode);
         if (result.lostWrites().isEmpty()
                 && mode.violations().isEmpty()
                 && !mode.anomalies().isEmpty()) {

@@ -2,7 +2,6 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ record NextSteps(PrintWriter terminal, Path out) {
 
     static List<Path> failed(List<RunResult> results) {
         return results.stream()
-                .filter(result -> RunVerdict.of(result).isStoreFailure())
+                .filter(result -> result.verdict().isStoreFailure())
                 .map(RunResult::directory)
                 .filter(Replay::isRun)
                 .toList();

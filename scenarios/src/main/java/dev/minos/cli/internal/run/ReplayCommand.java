@@ -7,7 +7,6 @@ import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.testbed.internal.Links;
@@ -100,7 +99,7 @@ public final class ReplayCommand extends Subcommand {
             throws IOException {
         PrintWriter terminal = spec.commandLine().getOut();
         List<RunResult> results = begun.stream()
-                .filter(result -> Rate.counts(RunVerdict.of(result)))
+                .filter(result -> Rate.counts(result.verdict()))
                 // A replay that this machine could not start says nothing about the failure.
                 .filter(result -> result.conclusion() != Conclusion.UNKNOWN || Replay.isRun(result.directory()))
                 .toList();

@@ -241,7 +241,7 @@ final class Running {
     private void tell(RunResult result, Suite suite) {
         String format = result.conclusion() == Conclusion.EXPECTED ? "%-16s %s%n" : "%n%s: %s%n";
         terminal.printf(format, result.scenario().name(), result.sentence());
-        String basis = result.conditions().reached().text();
+        String basis = result.verdict().conditions().reached().text();
         if (result.conclusion() == Conclusion.EXPECTED && !basis.isEmpty()) {
             terminal.printf("%-16s the test covered %s%n", "", basis);
         }
@@ -258,9 +258,8 @@ final class Running {
             }
         }
         tellNodeFailure(result);
-        tellUnexplained(result.unexplained());
-        ViolationText.below(result, ViolationText.lines(result.modes(), result.directory()))
-                .forEach(terminal::println);
+        tellUnexplained(result.verdict().recorded().unexplained());
+        ViolationText.below(result).forEach(terminal::println);
         if (suite.scenarios().size() > 1 && result.conclusion() != Conclusion.EXPECTED) {
             new ModeTable(List.of(result)).rows().forEach(row -> terminal.println("  " + row));
         }

@@ -2,18 +2,13 @@ package dev.minos.cli.internal.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.Cause;
-import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
-import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.testing.harness.ModeResultBuilder;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,32 +54,10 @@ final class MatrixTest {
     }
 
     private static RunResult result(String name) {
-        ModeResult mode = new ModeResult(
-                name,
-                ModeResult.Word.LINEARIZABLE,
-                Expectation.LINEARIZABLE,
-                new ModeResult.Size(7, 1, 0, 0, "zones"),
-                null,
-                List.of(),
-                null,
-                null,
-                List.of(),
-                Map.of(),
-                new ModeResult.Subject(name + " reads", "", null, true, false));
-        return new RunResult(
-                ScenarioFile.parse("some.yaml", SCENARIO),
-                Path.of("some"),
-                Conclusion.EXPECTED,
-                "",
-                7,
-                List.of(mode),
-                List.of(),
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                RunConditions.NONE,
-                Cause.NONE,
-                Observations.NONE);
+        ModeResult mode = new ModeResultBuilder(name, ModeResult.Word.LINEARIZABLE, Expectation.LINEARIZABLE).build();
+        return new RunResultBuilder(ScenarioFile.parse("some.yaml", SCENARIO), Path.of("some"))
+                .operations(7)
+                .modes(List.of(mode))
+                .build();
     }
 }

@@ -42,6 +42,7 @@ final class RecoveryTextTest {
         return new Window(
                 from,
                 fault,
+                false,
                 from * SECOND,
                 to * SECOND,
                 Map.of("write", new Window.Counts(1, 1, 0, 0)),

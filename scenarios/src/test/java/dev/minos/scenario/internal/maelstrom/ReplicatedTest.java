@@ -9,8 +9,9 @@ import dev.minos.checker.Validity;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.CheckContext;
-import dev.minos.scenario.Observations;
 import dev.minos.scenario.internal.result.Limits;
+import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.system.Guarantee;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import java.util.List;
@@ -89,10 +90,10 @@ final class ReplicatedTest {
         Map<String, Number> figures =
                 Map.of("servers-msgs-per-op", 30, "stable-latency-p50-ms", 399, "stable-latency-max-ms", 1200);
         assertEquals(
-                2, limits.judge(figures, null).observations().storeFailures().size());
-        Observations busy = limits.judge(figures, "The machine was busy.").observations();
-        assertEquals(List.of("limit missed: msgs-per-op is 30, not under 30"), busy.storeFailures());
-        assertEquals(1, busy.untested().size());
-        assertTrue(busy.remark().startsWith("Limits met: median-latency is 399 ms, under 400 ms."), busy::remark);
+                2, limits.judge(figures, null).sentences(Effect.STORE_FAILED).size());
+        Notes busy = limits.judge(figures, "The machine was busy.");
+        assertEquals(List.of("limit missed: msgs-per-op is 30, not under 30"), busy.sentences(Effect.STORE_FAILED));
+        assertEquals(1, busy.sentences(Effect.UNTESTED).size());
+        assertTrue(busy.remarks().startsWith("Limits met: median-latency is 399 ms, under 400 ms."), busy::remarks);
     }
 }

@@ -4,7 +4,6 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.Services;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Condition;
@@ -16,6 +15,7 @@ import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class Measurements {
 
     /** Returns whether another node took over from a leader, and acknowledged a write. A leader that returns is no failover. */
     public static boolean hasFailedOver(RunResult result) {
-        return result.conditions().reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0;
+        return result.verdict().conditions().reached().counts().getOrDefault(Condition.Kind.FAILOVER.text(), 0L) > 0;
     }
 
     /**
@@ -96,7 +96,7 @@ public final class Measurements {
 
     /** Returns whether the traffic of an episode other than a chain suited the store. */
     public static Pace traffic(RunResult result) {
-        List<Clause.Kind> gaps = result.observations().untestedReasons().stream()
+        List<Clause.Kind> gaps = result.verdict().notes().clauses(Effect.UNTESTED).stream()
                 .map(Clause::kind)
                 .toList();
         if (gaps.contains(Clause.Kind.TOO_FEW_WRITES)) {
@@ -144,7 +144,7 @@ public final class Measurements {
         // Two nodes need no majority if a service decides between them.
         boolean hasQuorum = first.left() != Window.Left.NO_MAJORITY
                 || (hasFailedOver(run) && run.scenario().nodes() == 2);
-        if (!removesNodes(first) || !hasQuorum || first.fault().contains(Services.PREFIX)) {
+        if (!removesNodes(first) || !hasQuorum || first.hitsAService()) {
             return Failover.UNSEEN;
         }
         long elected = changes == null

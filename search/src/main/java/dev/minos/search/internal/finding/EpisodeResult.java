@@ -8,12 +8,12 @@ import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.Upgrades;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ public record EpisodeResult(
                         .thenComparing(one -> one.symptoms.stream().anyMatch(FailureKind::isWrongData))
                         .thenComparing(EpisodeResult::hasFailed)
                         .thenComparing(one -> Suspects.suspicion(
-                                        one.result.observations().untestedReasons())
+                                        one.result.verdict().notes().clauses(Effect.UNTESTED))
                                 .isPresent())
                         .thenComparing(one -> hasPassed(one.result))
                         // A replay has only this workload, and large values may be why the store failed for all.
@@ -72,11 +72,11 @@ public record EpisodeResult(
         if (result.conclusion() != Conclusion.VIOLATED) {
             return List.of();
         }
-        Set<FailureKind.Category> excused = result.observations().interrupted()
+        Set<FailureKind.Category> excused = result.verdict().notes().has(Effect.INTERRUPTED)
                 ? Symptoms.EXCUSED_BY_A_SIGNAL
                 : episode.handling().excused();
         return Symptoms.without(excused, result.cause(), FailureKind.findings(result.directory())).stream()
-                .filter(kind -> !BeyondPromise.excuses(RunVerdict.of(result), kind))
+                .filter(kind -> !BeyondPromise.excuses(result.verdict(), kind))
                 .toList();
     }
 

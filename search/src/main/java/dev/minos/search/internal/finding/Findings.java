@@ -17,6 +17,7 @@ import dev.minos.scenario.internal.shrink.EarlierEpisodes;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
+import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ public final class Findings {
         List<String> faults = new ArrayList<>();
         FaultWindow.struck(run).forEach(fault -> faults.add(fault.fault()));
         boolean hasOldDamage = results.stream()
-                .flatMap(result -> result.observations().storeFailureReasons().stream())
+                .flatMap(result -> result.verdict().notes().clauses(Effect.STORE_FAILED).stream())
                 .anyMatch(clause -> clause.kind() == Clause.Kind.CHANGED_KEY);
         if (faults.isEmpty() || hasOldDamage) {
             earlier.forEach(one -> one.faults().forEach(fault -> faults.add(fault.line())));

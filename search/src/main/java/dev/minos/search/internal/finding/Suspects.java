@@ -6,6 +6,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.scenario.internal.verdict.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,10 +54,10 @@ public final class Suspects {
     public void warn(long number, RunResult result, Consumer<String> told) {
         Stream<String> ofModes = result.modes().stream()
                 .flatMap(mode -> mode.details().getOrDefault(Judge.WARNINGS, List.of()).stream());
-        Stream<String> ofNodes = result.observations().reasons().stream()
+        Stream<String> ofNodes = result.verdict().notes().reasons().stream()
                 .filter(reason ->
                         reason.kind() == Clause.Kind.OUTSIDE_FILES || reason.kind() == Clause.Kind.PROCESS_DIED)
-                .map(Clause::sentence);
+                .map(Note::sentence);
         for (String warning : Stream.concat(ofModes, ofNodes).toList()) {
             if (warned.size() < MAX_WARNINGS && warned.add(warning.replaceAll("-?\\d+", ""))) {
                 told.accept("warning  episode " + number + ": " + AnomalyText.plain(warning));

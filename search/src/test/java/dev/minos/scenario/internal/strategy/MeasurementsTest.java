@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.minos.fault.internal.kind.Services;
 import dev.minos.scenario.Recovery;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.generate.Observation;
@@ -14,6 +18,7 @@ import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.Journal;
+import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +51,7 @@ final class MeasurementsTest {
         return new Window(
                 1,
                 line,
+                false,
                 from,
                 to,
                 Map.of(Workload.WRITE, new Window.Counts(5, writes, 5 - writes, 0)),
@@ -83,6 +89,30 @@ final class MeasurementsTest {
                 fault("slow all>all 5ms", 100 * millis, 3_000 * millis, 5),
                 fault("transfer n3", 1_000 * millis, 1_100 * millis, 5));
         assertEquals(700, Measurements.election(faults, List.of(700 * millis, 1_010 * millis, 2_000 * millis)));
+    }
+
+    @Test
+    void aStallDuringTheLossOfAServiceIsNoFailover() {
+        assertEquals(Failover.of(2_000), failoverDuring("kill n1", false));
+        assertEquals(Failover.UNSEEN, failoverDuring("kill " + Services.PREFIX + "etcd", true));
+    }
+
+    private static Failover failoverDuring(String fault, boolean hitsAService) {
+        Scenario scenario = ScenarioFile.parse("s.yaml", """
+                name: short
+                description: A test.
+                nodes: 3
+                workload: {keys: 1, timeout: 100ms, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+                time: 1s
+                expect: {consistent: linearizable}
+                """);
+        Recovery stall = new Recovery(2_000_000_000L, Map.of());
+        Window window = new Window(
+                1, fault, hitsAService, 0, 9_000_000_000L, Map.of(), Window.Left.A_MAJORITY, stall, Set.of());
+        RunResult run = new RunResultBuilder(scenario, Path.of("run"))
+                .windows(List.of(window))
+                .build();
+        return Measurements.failover(run, null, NEW, 120_000);
     }
 
     @Test

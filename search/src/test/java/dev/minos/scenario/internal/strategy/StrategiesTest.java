@@ -73,7 +73,7 @@ final class StrategiesTest {
     }
 
     private static Strategy.Outcome outcome(Scenario scenario, RunEvents.Event... events) {
-        List<RunEvents.Strike> strikes = List.of(new RunEvents.Strike(1, "isolate n2", Set.of()));
+        List<RunEvents.Strike> strikes = List.of(new RunEvents.Strike(1, "isolate n2", Set.of(), false));
         return new Strategy.Outcome(
                 new Strategy.Draft(TrafficProfile.USUAL, scenario.plan().steps()),
                 scenario,

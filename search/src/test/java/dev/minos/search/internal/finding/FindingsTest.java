@@ -9,11 +9,7 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Observations;
-import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Progress;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -29,6 +25,7 @@ import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.Repeat;
+import dev.minos.testing.harness.RunResultBuilder;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -333,7 +330,8 @@ final class FindingsTest {
 
     @Test
     void retriesAloneDoNotLetASearchPass(@TempDir Path out) throws Exception {
-        RunEvents events = new RunEvents(List.of(), List.of(new RunEvents.Strike(1, "kill n1", Set.of())), Set.of());
+        RunEvents events =
+                new RunEvents(List.of(), List.of(new RunEvents.Strike(1, "kill n1", Set.of(), false)), Set.of());
         CrashRecord crashes = new CrashRecord(List.of(), List.of(), List.of(), List.of());
         EpisodeResult passed = judged(result(out, Conclusion.EXPECTED, Cause.NONE));
         FinishedEpisode finished = new FinishedEpisode(
@@ -606,20 +604,9 @@ final class FindingsTest {
                 plan: ['%s']
                 expect: {consistent: linearizable}
                 """.formatted(valueSize, step));
-        return new RunResult(
-                isTuned ? scenario.withNodeOption("snapshot-every", "10") : scenario,
-                run,
-                conclusion,
-                "A read was stale.",
-                1,
-                List.of(),
-                List.of(),
-                OnlineResult.NONE,
-                Duration.ZERO,
-                LostWrites.NONE,
-                List.of(),
-                RunConditions.NONE,
-                cause,
-                Observations.NONE);
+        return new RunResultBuilder(isTuned ? scenario.withNodeOption("snapshot-every", "10") : scenario, run)
+                .ended(conclusion, cause, "A read was stale.")
+                .operations(1)
+                .build();
     }
 }
