@@ -104,10 +104,14 @@ public record SearchedPlace(
 
     @Override
     public Scenario fitted(Scenario scenario) {
+        Scenario held = ScenarioBuilder.of(scenario, draft -> draft.holdTo = holdTo);
         try {
-            Scenario held = ScenarioBuilder.of(scenario, draft -> draft.holdTo = holdTo);
-            return place.fitted(
-                    UpgradeOptions.naming(secondBuild, Promised.within(held, place, line -> {})), line -> {});
+            held = Promised.within(held, place, line -> {});
+        } catch (Fitting.UnfitException e) {
+            throw UnfitException.beyondPromise(String.valueOf(e.getMessage()));
+        }
+        try {
+            return place.fitted(UpgradeOptions.naming(secondBuild, held), line -> {});
         } catch (Fitting.UnfitException e) {
             throw new UnfitException(String.valueOf(e.getMessage()));
         }

@@ -10,9 +10,13 @@ import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.generate.FaultFamily;
+import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.search.internal.Scope;
 import dev.minos.system.Capability;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
@@ -51,6 +55,27 @@ final class PromisedTest {
     private Suite fitted(String text, String name) throws IOException {
         Place place = place(text);
         return Testbed.fitted(Testbed.suite(List.of(name), place), List.of(name), place, line -> {});
+    }
+
+    @Test
+    void aSearchAnnouncesWhatThePromisesRuleOutButNotWhatTheUserDid() throws IOException {
+        Place place = place(LED + "promises: {survives: [failover]}");
+        ScenarioRun.Systems systems = (scenario, run) -> {
+            throw new IOException("never started");
+        };
+        Scope scope = new Scope(
+                SearchedPlace.of(place, systems, 3, Set.of(), ""),
+                new Scope.Wish(
+                        WorkloadSource.builtIn(Catalogue::scenario),
+                        Map.of(FaultFamily.CLOCK, "unwanted"),
+                        false,
+                        Set.of()));
+
+        List<String> announced = scope.notableOmissions();
+        assertTrue(announced.stream().anyMatch(line -> line.startsWith("unsync-drop")), announced::toString);
+        assertTrue(scope.entry().omitted().containsAll(announced));
+        assertTrue(scope.entry().omitted().stream().anyMatch(line -> line.endsWith(": unwanted")));
+        assertFalse(announced.stream().anyMatch(line -> line.endsWith(": unwanted")));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.minos.fault.Target;
 import dev.minos.fault.Trigger;
 import dev.minos.fault.Trigger.Event;
 import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.machine.Machine;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 /** What a search can try on one system and machine, and why it cannot try the rest. It is thread-safe. */
 public final class Scope {
     /** This line is among the omissions of a store whose registers have no strict expectation. */
-    public static final String NOT_LINEARIZABLE =
+    private static final String NOT_LINEARIZABLE =
             "linearizability: no read mode claims it, so the search checks what the"
                     + " store does promise, and looks for crashes, invented values and replicas that differ";
 
@@ -77,7 +78,7 @@ public final class Scope {
 
     private final SearchedSystem system;
     /** What is left out, by the reason. */
-    private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
+    private final Map<Obstacle, Set<String>> omitted = new LinkedHashMap<>();
 
     private final List<AdminFault> operations = new ArrayList<>();
 
@@ -100,6 +101,17 @@ public final class Scope {
             boolean onlyCrashPoints,
             Set<String> omittedStrategies) {}
 
+    /**
+     * Why something is left out.
+     *
+     * @param isNotable whether the store's promises or the machine's equipment are the cause, which users may not expect
+     */
+    private record Obstacle(String text, boolean isNotable) {
+        static @Nullable Obstacle ordinary(@Nullable String text) {
+            return text == null ? null : new Obstacle(text, false);
+        }
+    }
+
     /** @throws SearchedSystem.UnfitException if the system supports none of the workloads */
     public Scope(SearchedSystem system, Wish wish) {
         this.system = system;
@@ -109,9 +121,9 @@ public final class Scope {
         Map<String, WorkloadSource> workloads = new LinkedHashMap<>();
 
         for (Map.Entry<String, WorkloadSource> workload : wish.workloads().entrySet()) {
-            String obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
+            Obstacle obstacle = obstacle(sample(workload.getValue(), sizes.get(0)));
             if (obstacle == null && wish.onlyCrashPoints() && !workloads.isEmpty()) {
-                obstacle = "a sweep has one workload, which --workload names";
+                obstacle = Obstacle.ordinary("a sweep has one workload, which --workload names");
             }
             if (consider("workload " + workload.getKey(), obstacle)) {
                 workloads.put(workload.getKey(), workload.getValue());
@@ -119,7 +131,7 @@ public final class Scope {
         }
         if (workloads.isEmpty()) {
             throw new SearchedSystem.UnfitException(
-                    "Nothing to search: " + omitted.keySet().iterator().next() + ".");
+                    "Nothing to search: " + omitted.keySet().iterator().next().text() + ".");
         }
         WorkloadSource registers = workloads.get(WorkloadSource.REGISTERS);
         hasOnlyWeakReads = registers != null
@@ -135,14 +147,15 @@ public final class Scope {
         boolean mayCrash = !wish.excluded().keySet().containsAll(Set.of(FaultFamily.KILL, FaultFamily.POWER));
         for (FaultTemplate usual : FaultFamily.allTemplates()) {
             FaultTemplate template = mayCrash ? usual : usual.withoutClosingCrash();
-            String obstacle = wish.excluded().get(FaultFamily.of(template));
+            Obstacle obstacle = Obstacle.ordinary(wish.excluded().get(FaultFamily.of(template)));
             if (obstacle == null) {
                 obstacle = template.leastNodes() > largest
-                        ? "needs more nodes" + (template.equals(usual) ? "" : ", or kill or power to restart the store")
+                        ? Obstacle.ordinary("needs more nodes"
+                                + (template.equals(usual) ? "" : ", or kill or power to restart the store"))
                         : obstacle(sample(template, largest), clients);
             }
             if (obstacle == null && template.kind() == FaultKind.TORN_WRITE) {
-                obstacle = system.obstacle(Trigger.parse("file fsync"));
+                obstacle = Obstacle.ordinary(system.obstacle(Trigger.parse("file fsync")));
             }
             if (consider(template.verb(), obstacle)) {
                 faults.add(template);
@@ -182,13 +195,14 @@ public final class Scope {
 
     private void addUpgrades(Scenario clients, int nodes) {
         for (FaultTemplate template : Upgrades.TEMPLATES) {
-            String obstacle = wish.onlyCrashPoints()
-                    ? "excluded by --crash-points"
-                    : wish.excluded().get(FaultFamily.UPGRADE);
+            Obstacle obstacle = Obstacle.ordinary(
+                    wish.onlyCrashPoints()
+                            ? "excluded by --crash-points"
+                            : wish.excluded().get(FaultFamily.UPGRADE));
             obstacle = obstacle == null ? obstacle(sample(template, nodes), clients) : obstacle;
             if (obstacle != null) {
                 consider(template.verb(), obstacle);
-                upgradeObstacle = obstacle;
+                upgradeObstacle = obstacle.text();
                 return;
             }
             upgrades.add(template);
@@ -236,24 +250,29 @@ public final class Scope {
         return template.sample("n" + first, "n" + (first + nodes - 1));
     }
 
-    private @Nullable String obstacle(Scenario scenario) {
+    private @Nullable Obstacle obstacle(Scenario scenario) {
         try {
             system.fitted(scenario);
             return null;
         } catch (SearchedSystem.UnfitException e) {
-            return String.valueOf(e.getMessage()).replace(" of this search", "");
+            return new Obstacle(String.valueOf(e.getMessage()).replace(" of this search", ""), e.isBeyondPromise());
         }
     }
 
-    private @Nullable String obstacle(Fault fault, Scenario clients) {
-        String obstacle = system.obstacle(fault);
+    private @Nullable Obstacle obstacle(Fault fault, Scenario clients) {
+        Obstacle obstacle = Obstacle.ordinary(system.obstacle(fault));
         if (obstacle == null) {
             Plan.Step step = new Plan.Step(Duration.ZERO, Duration.ofSeconds(1), fault);
             obstacle = obstacle(clients.following(clients.name(), Plan.of(step)));
         }
-        return obstacle == null
-                ? system.systems().obstacle(fault.needs())
-                : obstacle.replace("'" + fault.line() + "' ", "");
+        if (obstacle != null) {
+            return new Obstacle(obstacle.text().replace("'" + fault.line() + "' ", ""), obstacle.isNotable());
+        }
+        String lack = system.systems().obstacle(fault.needs());
+        return lack == null
+                ? null
+                : new Obstacle(
+                        lack, fault.needs().stream().map(Machine::obstacle).anyMatch(lack::equals));
     }
 
     private Set<Event> events() {
@@ -270,8 +289,12 @@ public final class Scope {
         return events;
     }
 
-    /** Lists a thing as omitted if it has an obstacle, and returns whether it has none. */
     private boolean consider(String what, @Nullable String obstacle) {
+        return consider(what, Obstacle.ordinary(obstacle));
+    }
+
+    /** Lists a thing as omitted if it has an obstacle, and returns whether it has none. */
+    private boolean consider(String what, @Nullable Obstacle obstacle) {
         if (obstacle != null) {
             omitted.computeIfAbsent(obstacle, unused -> new LinkedHashSet<>()).add(what);
         }
@@ -386,28 +409,49 @@ public final class Scope {
                 .toList();
     }
 
-    public synchronized Entry.Scope entry() {
+    private List<String> triedFaults() {
         List<String> faults = new ArrayList<>(faultNames());
         if (crashRules().isStrict() && faults.contains(FaultKind.UNSYNC_DROP.verb())) {
             faults.add(FaultFamily.STRICT_DISK.text());
         }
-        List<String> lines = new ArrayList<>(hasOnlyWeakReads ? List.of(NOT_LINEARIZABLE) : List.of());
-        Set<String> named = new HashSet<>(faults);
+        return faults;
+    }
+
+    /** Each reason, after the names of what it rules out. */
+    private List<Obstacle> omissions() {
+        List<Obstacle> lines =
+                new ArrayList<>(hasOnlyWeakReads ? List.of(new Obstacle(NOT_LINEARIZABLE, true)) : List.of());
+        Set<String> named = new HashSet<>(triedFaults());
         omitted.forEach((reason, names) -> {
             String missing =
                     names.stream().filter(named::add).map(FaultText::name).collect(Collectors.joining(", "));
             if (!missing.isEmpty()) {
-                lines.add(missing + ": " + reason);
+                lines.add(new Obstacle(missing + ": " + reason.text(), reason.isNotable()));
             }
         });
         for (Promises.Hazard hazard : Promises.Hazard.values()) {
             if (!system.promises().survives().contains(hazard)
                     && (hazard != Promises.Hazard.FAILOVER || system.promises().failsOver())
-                    && lines.stream().noneMatch(line -> line.contains(hazard.disclaimer()))) {
-                lines.add("some targets and combinations: " + hazard.disclaimer() + " (--hold-to " + hazard.text()
-                        + " tests that)");
+                    && lines.stream().noneMatch(line -> line.text().contains(hazard.disclaimer()))) {
+                lines.add(new Obstacle(
+                        "some targets and combinations: " + hazard.disclaimer() + " (--hold-to " + hazard.text()
+                                + " tests that)",
+                        true));
             }
         }
+        return lines;
+    }
+
+    /** What is left out because of the store's promises or the machine's equipment, each with the reason. */
+    public synchronized List<String> notableOmissions() {
+        return omissions().stream()
+                .filter(Obstacle::isNotable)
+                .map(Obstacle::text)
+                .toList();
+    }
+
+    public synchronized Entry.Scope entry() {
+        List<String> faults = triedFaults();
         if (wish.onlyCrashPoints()) {
             faults.removeIf(name ->
                     FaultKind.find(name).filter(kind -> !CrashPoints.owes(kind)).isPresent());
@@ -424,7 +468,7 @@ public final class Scope {
                 workloads,
                 faults,
                 events,
-                lines,
+                omissions().stream().map(Obstacle::text).toList(),
                 needsFailover(),
                 wish.onlyCrashPoints(),
                 hasCrashPoints(),

@@ -93,8 +93,24 @@ public interface SearchedSystem {
     final class UnfitException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
+        private final boolean isBeyondPromise;
+
         public UnfitException(String message) {
+            this(message, false);
+        }
+
+        private UnfitException(String message, boolean isBeyondPromise) {
             super(message);
+            this.isBeyondPromise = isBeyondPromise;
+        }
+
+        /** The system could run the scenario, but does not promise to survive its faults. */
+        public static UnfitException beyondPromise(String message) {
+            return new UnfitException(message, true);
+        }
+
+        boolean isBeyondPromise() {
+            return isBeyondPromise;
         }
     }
 }

@@ -256,7 +256,7 @@ public final class SearchCommand implements Callable<Integer> {
                 searched.read(scenario);
             }
             SearchDirectory directory = new SearchDirectory(out, start);
-            terminal.begin(start, scope.entry(), directory.earlier());
+            terminal.begin(start, scope, directory.earlier());
             settings.known().warnings().forEach(warning -> terminal.line("warning  " + warning));
             Search search = new Search(settings, searched, scope, directory, terminal);
             try (Interruption interruption = Interruption.of(search::interrupt);

@@ -1,9 +1,7 @@
 package dev.minos.cli.internal.search;
 
 import dev.minos.cli.internal.support.Terminal;
-import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Threads;
-import dev.minos.fault.machine.Machine;
 import dev.minos.scenario.Conclusion;
 import dev.minos.search.internal.Scope;
 import dev.minos.search.internal.Search;
@@ -46,21 +44,15 @@ final class SearchTerminal implements Search.Listener, AutoCloseable {
         Future<?> ignored = timer.scheduleWithFixedDelay(this::draw, period, period, TimeUnit.SECONDS);
     }
 
-    void begin(Entry.Start start, Entry.Scope scope, SearchRecord earlier) {
+    void begin(Entry.Start start, Scope scope, SearchRecord earlier) {
         line("seed " + start.seed() + "  (to repeat: --seed " + start.seed() + ")");
         if (earlier.episodes() > 0) {
             line("resumes  after " + earlier.episodes() + " episodes");
         }
-        line("clients  " + String.join(", ", scope.workloads()));
-        line("faults   " + (scope.faults().isEmpty() ? "none" : String.join(", ", scope.faults())));
-        List<String> missing = Stream.of(Need.values())
-                .flatMap(need -> Machine.missing(need).stream())
-                .toList();
-        scope.omitted().stream()
-                .filter(omitted -> omitted.contains("--hold-to")
-                        || omitted.equals(Scope.NOT_LINEARIZABLE)
-                        || missing.stream().anyMatch(omitted::contains))
-                .forEach(omitted -> line("left out " + omitted));
+        Entry.Scope tried = scope.entry();
+        line("clients  " + String.join(", ", tried.workloads()));
+        line("faults   " + (tried.faults().isEmpty() ? "none" : String.join(", ", tried.faults())));
+        scope.notableOmissions().forEach(omitted -> line("left out " + omitted));
     }
 
     @Override
