@@ -1,6 +1,6 @@
 package dev.minos.fault;
 
-import dev.minos.fault.internal.effect.RaftEffect;
+import dev.minos.fault.internal.support.Directories;
 import java.io.IOException;
 
 /** Replaces a member that cannot start from its files: it rejoins with an empty directory. */
@@ -15,7 +15,7 @@ public final class Renewal {
     /** Whether the replaced node is a member and serves requests. */
     public static boolean isDone(Cluster cluster, String node) {
         RaftControl raft = cluster.raft();
-        return cluster.isUp(node) && (raft == null || RaftEffect.isIn(raft, node));
+        return cluster.isUp(node) && (raft == null || isIn(raft, node));
     }
 
     /** Returns once the node has been started; it then joins and receives the whole state. */
@@ -25,6 +25,29 @@ public final class Renewal {
             throw new IOException("this cluster has no membership control to remove and re-add " + node);
         }
         raft.remove(node);
-        RaftEffect.join(cluster, raft, node);
+        join(cluster, raft, node);
+    }
+
+    /** Starts a node that is no member, on an empty directory, so that it becomes one. */
+    public static void join(Cluster cluster, RaftControl raft, String node) throws IOException {
+        NodeProcess process = cluster.process(node);
+        if (!process.isAlive()) {
+            Directories.empty(cluster.directory(node));
+            process.wiped();
+            process.damaged(false);
+            raft.joinAtNextStart(node);
+            raft.beforeJoin(node);
+            process.start();
+            raft.afterJoin(node);
+        }
+    }
+
+    /** Whether a leader tells that the node is a member. */
+    public static boolean isIn(RaftControl raft, String node) {
+        try {
+            return raft.members().contains(node);
+        } catch (IOException nobodyLeads) {
+            return false;
+        }
     }
 }

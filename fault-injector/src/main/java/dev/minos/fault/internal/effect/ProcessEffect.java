@@ -298,7 +298,7 @@ public final class ProcessEffect extends NodeEffect {
     /** One that was removed and joins anew serves before the others know it for a member. */
     private boolean takesPart(String node) {
         RaftControl raft = cluster.raft();
-        return cluster.isUp(node) && (verb != ProcessFault.Verb.WIPE || raft == null || RaftEffect.isIn(raft, node));
+        return cluster.isUp(node) && (verb != ProcessFault.Verb.WIPE || raft == null || Renewal.isIn(raft, node));
     }
 
     /** Whether the node is paused, or it and the nodes that it can talk to are no majority. */

@@ -6,6 +6,7 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.RaftFault;
+import dev.minos.fault.Renewal;
 import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.fault.internal.support.Directories;
@@ -125,7 +126,7 @@ public final class RaftEffect extends NodeEffect {
     }
 
     private void join(String node) throws IOException {
-        join(cluster, raft, node);
+        Renewal.join(cluster, raft, node);
         removed.remove(node);
         boolean in = awaitJoin(node, () -> isMember(node) && cluster.isUp(node));
         see(node, in, in ? "has joined, " + cluster.process(node).describe() : "has not joined");
@@ -156,20 +157,6 @@ public final class RaftEffect extends NodeEffect {
         }
     }
 
-    /** Starts a node that is no member, on an empty directory, so that it becomes one. */
-    public static void join(Cluster cluster, RaftControl raft, String node) throws IOException {
-        NodeProcess process = cluster.process(node);
-        if (!process.isAlive()) {
-            Directories.empty(cluster.directory(node));
-            process.wiped();
-            process.damaged(false);
-            raft.joinAtNextStart(node);
-            raft.beforeJoin(node);
-            process.start();
-            raft.afterJoin(node);
-        }
-    }
-
     private boolean isMember(String node) {
         try {
             return raft.members().contains(node);
@@ -197,11 +184,11 @@ public final class RaftEffect extends NodeEffect {
                 leave(node);
             }
             NodeProcess process = cluster.process(node);
-            if (!process.isAlive() && !Directories.isEmpty(cluster.directory(node)) && isIn(raft, node)) {
+            if (!process.isAlive() && !Directories.isEmpty(cluster.directory(node)) && Renewal.isIn(raft, node)) {
                 // Another fault's end has let it join, and yet another fault has ended it.
                 process.start();
             } else {
-                join(cluster, raft, node);
+                Renewal.join(cluster, raft, node);
             }
         }
         // Until it has joined it is no voter: the fault lasts as long.
@@ -213,7 +200,7 @@ public final class RaftEffect extends NodeEffect {
     }
 
     private boolean isBack(String node) {
-        return isIn(raft, node) && cluster.isUp(node);
+        return Renewal.isIn(raft, node) && cluster.isUp(node);
     }
 
     @Override
@@ -225,14 +212,5 @@ public final class RaftEffect extends NodeEffect {
             see(node, in, in ? "has joined, " + cluster.process(node).describe() : "has not joined");
         }
         return new Evidence(done, facts);
-    }
-
-    /** Whether a leader tells that the node is a member. */
-    public static boolean isIn(RaftControl raft, String node) {
-        try {
-            return raft.members().contains(node);
-        } catch (IOException nobodyLeads) {
-            return false;
-        }
     }
 }
