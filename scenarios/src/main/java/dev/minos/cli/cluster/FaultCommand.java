@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.cluster.internal.ActiveFaults;
-import dev.minos.scenario.FaultLines;
+import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.system.local.Control;
 import dev.minos.system.local.StateFile;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class FaultCommand implements Callable<Integer> {
 
     /** A mistake is told before a cluster is looked for. */
     private static void check(String line) {
-        String problem = FaultLines.problem(line);
+        String problem = FaultLineCheck.problem(line);
         if (problem != null) {
             throw new UsageException(problem);
         }

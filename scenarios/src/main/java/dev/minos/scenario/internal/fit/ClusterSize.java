@@ -3,8 +3,8 @@ package dev.minos.scenario.internal.fit;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.kind.FaultKind;
 import dev.minos.fault.internal.kind.Targets;
-import dev.minos.scenario.FaultLines;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.system.Capability;
 import java.util.function.Consumer;
 
@@ -20,7 +20,7 @@ public final class ClusterSize {
         return FaultOmission.of(
                 scenario.withNodes(nodes),
                 line -> nodes == 1 ? aimedAtTheOnlyNode(line) : line,
-                fault -> FaultLines.problem(fault.line(), nodes) == null && (nodes > 1 || !needsPeers(fault)),
+                fault -> FaultLineCheck.problem(fault.line(), nodes) == null && (nodes > 1 || !needsPeers(fault)),
                 leftOut);
     }
 
