@@ -283,7 +283,16 @@ public final class SystemDescription {
         writeModes.forEach(
                 mode -> writers.put(mode.declared().name(), mode.driver().connect(nodes)));
         return new StoreAccess(
-                this, driver, writeModes, writers, connector, nodes, wrapper, new UnexplainedTally(), new Primaries());
+                this,
+                store,
+                driver,
+                writeModes,
+                writers,
+                connector,
+                nodes,
+                wrapper,
+                new UnexplainedTally(),
+                new Primaries());
     }
 
     Driver driver() {

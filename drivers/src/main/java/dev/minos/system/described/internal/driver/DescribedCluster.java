@@ -56,7 +56,7 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
 
     @Override
     default StoreTraits traits() {
-        return access().description().traits().store();
+        return access().traits();
     }
 
     @Override

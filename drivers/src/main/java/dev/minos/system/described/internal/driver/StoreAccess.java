@@ -2,6 +2,7 @@ package dev.minos.system.described.internal.driver;
 
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
+import dev.minos.system.internal.spi.StoreTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
  */
 public record StoreAccess(
         SystemDescription description,
+        StoreTraits traits,
         Driver driver,
         List<WriteMode> writeModes,
         Map<String, Connector> writers,
