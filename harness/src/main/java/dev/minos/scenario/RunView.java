@@ -4,6 +4,7 @@ import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.Trouble;
+import dev.minos.scenario.internal.client.Meter;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.run.LiveRun;
 import dev.minos.system.NodeStatus;
@@ -25,14 +26,6 @@ public final class RunView {
         this.state = state;
         this.run = run;
     }
-
-    /**
-     * What clients saw of one kind of operation.
-     *
-     * @param answered counts since the start
-     * @param medianNanos of the operations completed since the last reading; -1 when there was none
-     */
-    public record Reading(long answered, long failed, long unknown, long medianNanos, long p99Nanos) {}
 
     /** One fault; {@code toNanos} is -1 until it is healed. Times count from the start of the run. */
     public record FaultSpan(int id, String fault, long fromNanos, long toNanos) {}
@@ -73,7 +66,7 @@ public final class RunView {
     }
 
     /** By read mode and {@code write}. */
-    public Map<String, Reading> readings() {
+    public Map<String, Meter.Reading> readings() {
         return state.meter().read();
     }
 

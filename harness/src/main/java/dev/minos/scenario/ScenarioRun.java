@@ -4,7 +4,6 @@ import dev.minos.checker.Engine;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Need;
 import dev.minos.history.History;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.file.AtomicFiles;
@@ -13,10 +12,12 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.MissedClients;
+import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Companion;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.rule.FinishedRun;
 import dev.minos.scenario.internal.rule.RunRules;
 import dev.minos.scenario.internal.run.LiveRun;
@@ -30,7 +31,6 @@ import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.Observed;
 import dev.minos.scenario.internal.verdict.RunningTally;
 import dev.minos.scenario.internal.verdict.Traffic;
-import dev.minos.system.Means;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
@@ -42,8 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -54,33 +52,12 @@ import org.jspecify.annotations.Nullable;
  * stop and check what it has recorded.
  */
 public final class ScenarioRun {
+    private final Setup setup;
     private RunFacts facts;
     private final RunState state;
     private @Nullable IOException unwritten;
     private DiskLimits disks = new DiskLimits(Map.of());
     private Engine engine = Engine.AUTO;
-
-    /** Makes the cluster that a scenario needs, not yet started. */
-    public interface Systems {
-        SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException;
-
-        /** Why faults with these needs could not be injected into them, with a remedy; or null. */
-        default @Nullable String obstacle(Set<Need> needs) {
-            return Means.obstacle(needs);
-        }
-
-        /** Whether a fault can target the leader; if not, shrinking tries no such fault. */
-        default boolean reportsLeader() {
-            return true;
-        }
-
-        /**
-         * Called when a cluster is ready, before any client starts. An exception ends the run.
-         *
-         * @param stopped whether the user has stopped the run
-         */
-        default void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {}
-    }
 
     /** The settings of a run besides its scenario. */
     public record Setup(
@@ -111,23 +88,27 @@ public final class ScenarioRun {
             return watcher != NOBODY;
         }
 
-        Setup withSeed(long other) {
-            return new Setup(other, suite, command, systems, display, watcher, drawn);
+        /** The same for one scenario, with its seed and its cluster. */
+        public Setup on(Systems cluster, long ofScenario) {
+            return new Setup(ofScenario, suite, command, cluster, display, watcher, drawn);
         }
     }
 
     public ScenarioRun(Scenario scenario, Setup setup, RunDirectory directory) {
         long originNanos = System.nanoTime();
         LongSupplier clock = () -> System.nanoTime() - originNanos;
-        this.facts = new RunFacts(scenario, setup, directory, Instant.now(), clock);
+        RunOrigin origin = new RunOrigin(setup.seed(), setup.suite(), setup.command(), setup.drawn());
+        this.setup = setup;
+        this.facts = new RunFacts(scenario, origin, directory, Instant.now(), clock);
         this.state = new RunState();
         state.runAt(scenario.load());
     }
 
     private ScenarioRun(Companion companion, ScenarioRun episode) {
         RunFacts shared = episode.facts;
+        this.setup = episode.setup;
         this.facts = new RunFacts(
-                companion.scenario(), shared.setup(), companion.directory(), shared.started(), shared.clock());
+                companion.scenario(), shared.origin(), companion.directory(), shared.started(), shared.clock());
         this.state = new RunState(episode.state);
     }
 
@@ -160,7 +141,7 @@ public final class ScenarioRun {
         List<Observed> observed;
         List<FinishedRun.Circumstances> circumstances = new ArrayList<>();
         Optional<ClusterLease> lease;
-        try (SystemUnderTest system = facts.setup().systems().make(facts.scenario(), facts.directory())) {
+        try (SystemUnderTest system = setup.systems().make(facts.scenario(), facts.directory())) {
             lease = ClusterLease.of(system);
             List<RunPart> parts = new ArrayList<>();
             for (int i = 0; i < runs.size(); i++) {
@@ -170,7 +151,7 @@ public final class ScenarioRun {
                                         ? system
                                         : lease.orElseThrow().companions().get(i - 1)));
             }
-            RunExecution execution = new RunExecution(parts, new Displays());
+            RunExecution execution = new RunExecution(parts, setup.systems(), new Displays());
             try (MachineLoad machine = MachineLoad.of(system, facts.clock())) {
                 observed = execution.observe(machine);
             }
@@ -242,18 +223,17 @@ public final class ScenarioRun {
     private final class Displays implements RunDisplays {
         @Override
         public Progress progress(ProgressSources sources) {
-            return Progress.start(
-                    facts.scenario(), state, sources, facts.setup().display());
+            return Progress.start(facts.scenario(), state, sources, setup.display());
         }
 
         @Override
         public boolean isWatched() {
-            return facts.setup().isWatched();
+            return setup.isWatched();
         }
 
         @Override
         public void show(LiveRun run) {
-            facts.setup().watcher().accept(new RunView(facts.scenario(), state, run));
+            setup.watcher().accept(new RunView(facts.scenario(), state, run));
         }
     }
 

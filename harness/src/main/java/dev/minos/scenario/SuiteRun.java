@@ -210,7 +210,7 @@ public final class SuiteRun {
             long seed = scenario.seedOr(seedOf(scenario));
             SharedCluster cluster = shared;
             ScenarioRun run = new ScenarioRun(
-                    scenario.withSeed(seed), cluster == null ? setup.withSeed(seed) : cluster.in(setup, seed), own);
+                    scenario.withSeed(seed), setup.on(cluster == null ? setup.systems() : cluster, seed), own);
             run.checkWith(engine);
             current = run;
             if (interrupted) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Need;
+import dev.minos.scenario.internal.reuse.Systems;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -79,11 +80,11 @@ final class SuiteRunTest {
         }
     }
 
-    private SuiteRun run(ScenarioRun.Systems systems, List<RunResult> told) throws IOException {
+    private SuiteRun run(Systems systems, List<RunResult> told) throws IOException {
         return run(QUICK, systems, told);
     }
 
-    private SuiteRun run(Suite suite, ScenarioRun.Systems systems, List<RunResult> told) throws IOException {
+    private SuiteRun run(Suite suite, Systems systems, List<RunResult> told) throws IOException {
         RunDirectory directory = RunDirectory.create(root, "quick", Instant.EPOCH, 1);
         Progress.Display display = new Progress.Display(new PrintWriter(new StringWriter()), false);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, "quick", "run", systems, display);

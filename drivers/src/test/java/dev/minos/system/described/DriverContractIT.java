@@ -13,6 +13,7 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.system.Rig;
 import dev.minos.system.described.StandIn.Behaviour;
 import dev.minos.system.described.StandIn.Step;
@@ -152,7 +153,7 @@ final class DriverContractIT {
                 command: [sleep, 600]
                 ready: ['true']
                 driver:\s""" + driver + "\n" + StandInServer.FILES.get(driver));
-        ScenarioRun.Systems systems = (scenario, files) -> {
+        Systems systems = (scenario, files) -> {
             DescribedSystem system = new DescribedSystem(description, 1, files.nodes(), Map.of(), 1, Rig.plain());
             server.listen(driver, system.httpOf("n1"));
             return system;

@@ -9,7 +9,7 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.scenario.internal.claim.Claims;
+import dev.minos.scenario.promise.internal.FailedChanges;
 import dev.minos.scenario.promise.internal.Findings;
 import dev.minos.scenario.promise.internal.NeedlessChanges;
 import dev.minos.scenario.promise.internal.Presence;
@@ -83,7 +83,7 @@ public final class SetPromise {
         found.shown().forEach(op -> roles.put(op.index(), fact.apply(op)));
         Operation proof = found.evidence();
         String cause = named(culprit, name).findAny().isPresent() ? "add" : "remove";
-        Operation failed = Claims.failedChange(
+        Operation failed = FailedChanges.first(
                 history,
                 culprit,
                 op -> op.f().equals(cause) && named(op, name).findAny().isPresent());

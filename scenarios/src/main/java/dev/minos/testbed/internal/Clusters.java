@@ -3,9 +3,9 @@ package dev.minos.testbed.internal;
 import dev.minos.fault.Need;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.SpreadKeys;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.preflight.Probeable;
 import dev.minos.system.internal.spi.ForwardingSystem;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the clusters of one command at a place. The jobs of a search share it, each on a thread of its own. */
-public final class Clusters implements ScenarioRun.Systems {
+public final class Clusters implements Systems {
     private final Place place;
     private final long seed;
     private final Links links;

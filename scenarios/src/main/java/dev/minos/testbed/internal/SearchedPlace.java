@@ -6,10 +6,10 @@ import dev.minos.fault.LinkFault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.maelstrom.NodeProgram;
@@ -25,12 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A place as a search sees it. */
-public record SearchedPlace(
-        Place place, ScenarioRun.Systems systems, List<Integer> sizes, Set<String> holdTo, String secondBuild)
+public record SearchedPlace(Place place, Systems systems, List<Integer> sizes, Set<String> holdTo, String secondBuild)
         implements SearchedSystem {
     /** @param nodes null for any size that the system allows */
     public static SearchedPlace of(
-            Place place, ScenarioRun.Systems systems, @Nullable Integer nodes, Set<String> holdTo, String secondBuild) {
+            Place place, Systems systems, @Nullable Integer nodes, Set<String> holdTo, String secondBuild) {
         int fixed = place.fixedNodes();
         if (fixed > 0 && nodes != null && nodes != fixed) {
             throw new UnusableException("--nodes is " + nodes + ", but this system has " + fixed + ".");

@@ -11,7 +11,6 @@ import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
@@ -19,6 +18,7 @@ import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Kinds of store on which every fault takes effect and every episode passes, in a time that follows from its plan. */
-enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
+enum SimulatedStore implements SearchedSystem, Systems {
     LIGHT_RAFT(200, Promises.DEFAULT, Capability.LEADER),
     HEAVY_RAFT(2_500, Promises.DEFAULT, Capability.LEADER),
     LEADERLESS(200, Promises.DEFAULT),
@@ -163,7 +163,7 @@ enum SimulatedStore implements SearchedSystem, ScenarioRun.Systems {
     }
 
     @Override
-    public ScenarioRun.Systems systems() {
+    public Systems systems() {
         return this;
     }
 

@@ -10,12 +10,12 @@ import dev.minos.fault.Plan;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.search.internal.Scope;
 import dev.minos.system.Capability;
 import dev.minos.yaml.FileMistakeException;
@@ -60,7 +60,7 @@ final class PromisedTest {
     @Test
     void aSearchAnnouncesWhatThePromisesRuleOutButNotWhatTheUserDid() throws IOException {
         Place place = place(LED + "promises: {survives: [failover]}");
-        ScenarioRun.Systems systems = (scenario, run) -> {
+        Systems systems = (scenario, run) -> {
             throw new IOException("never started");
         };
         Scope scope = new Scope(

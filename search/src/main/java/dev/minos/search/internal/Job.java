@@ -8,6 +8,7 @@ import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
@@ -54,7 +55,7 @@ final class Job extends ForwardingSystems {
 
     /** What a job needs of its search. */
     interface Engine {
-        ScenarioRun.Setup setup(ScenarioRun.Systems systems);
+        ScenarioRun.Setup setup(Systems systems);
 
         /** Runs the job's episodes, on its thread. */
         void work(Job job);
@@ -63,7 +64,7 @@ final class Job extends ForwardingSystems {
         void started(ClusterUse use, Cluster cluster, StoreProfile.@Nullable Start start) throws IOException;
     }
 
-    Job(int index, Path work, ScenarioRun.Systems systems, Engine engine) {
+    Job(int index, Path work, Systems systems, Engine engine) {
         super(systems);
         this.index = index;
         this.work = work;

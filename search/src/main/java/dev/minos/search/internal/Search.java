@@ -15,6 +15,7 @@ import dev.minos.scenario.internal.generate.DataChoices;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.StoreProfile;
 import dev.minos.scenario.internal.reuse.MachineUse;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.reuse.WarmCluster;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.search.internal.finding.Entry;
@@ -153,7 +154,7 @@ public final class Search {
         }
 
         @Override
-        public ScenarioRun.Setup setup(ScenarioRun.Systems systems) {
+        public ScenarioRun.Setup setup(Systems systems) {
             Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
             return new ScenarioRun.Setup(settings.seed(), "search", settings.command(), systems, nowhere)
                     .withDrawnFaults();

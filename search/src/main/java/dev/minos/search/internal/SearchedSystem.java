@@ -4,7 +4,7 @@ import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Trigger;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** All that a search knows of the store and of the place where it runs. */
 public interface SearchedSystem {
     /** Starts its clusters. */
-    ScenarioRun.Systems systems();
+    Systems systems();
 
     /** The numbers of nodes to try, the most usual first. */
     List<Integer> sizes();

@@ -15,13 +15,13 @@ import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.WorkloadSource;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.Bursts;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
@@ -56,14 +56,14 @@ final class EpisodesTest {
 
     /** Supports every fault, and is never started. */
     private record Store(List<Integer> sizes, Set<Capability> capabilities, List<String> services)
-            implements SearchedSystem, ScenarioRun.Systems {
+            implements SearchedSystem, Systems {
         @Override
         public StoreTraits traits() {
             return TraitNames.parse(ReadMode.STANDARD, capabilities);
         }
 
         @Override
-        public ScenarioRun.Systems systems() {
+        public Systems systems() {
             return this;
         }
 

@@ -21,6 +21,7 @@ import dev.minos.scenario.internal.verdict.AnomalyKind;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Thrown;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
+import dev.minos.scenario.promise.internal.FailedChanges;
 import dev.minos.system.Guarantee;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -160,18 +160,8 @@ public final class Claims {
         return CheckResult.of(reads.size(), List.of());
     }
 
-    /** The first change of the read's key that has failed, although the read may have seen it; null if there is none. */
-    public static @Nullable Operation failedChange(History history, Operation read, Predicate<Operation> isSeen) {
-        return IntStream.range(0, history.size())
-                .filter(i -> history.outcome(i) == Outcome.FAIL && history.invoked(i) < read.completed())
-                .mapToObj(history::operation)
-                .filter(op -> Objects.equals(op.key(), read.key()) && isSeen.test(op))
-                .findFirst()
-                .orElse(null);
-    }
-
     private CheckResult unwritten(Operation read, List<?> unwritten) {
-        Operation failed = failedChange(
+        Operation failed = FailedChanges.first(
                 history, read, op -> op.argument() != null && op.argument().equals(unwritten.get(0)));
         return failed == null
                 ? broken(

@@ -1,7 +1,6 @@
 package dev.minos.scenario.internal.client;
 
 import dev.minos.history.Outcome;
-import dev.minos.scenario.RunView;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +11,14 @@ import org.HdrHistogram.Recorder;
 /** Counts what clients see, by kind, for those who watch a run that goes on. Safe for use by many threads. */
 public final class Meter {
     private static final long HIGHEST_MICROS = 3_600_000_000L;
+
+    /**
+     * What clients saw of one kind of operation.
+     *
+     * @param answered counts since the start
+     * @param medianNanos of the operations completed since the last reading; -1 when there was none
+     */
+    public record Reading(long answered, long failed, long unknown, long medianNanos, long p99Nanos) {}
 
     private final Map<String, Kind> kinds = new ConcurrentHashMap<>();
 
@@ -35,14 +42,14 @@ public final class Meter {
     }
 
     /** What was counted so far, and the latencies since the last reading. */
-    public synchronized Map<String, RunView.Reading> read() {
-        Map<String, RunView.Reading> readings = new TreeMap<>();
+    public synchronized Map<String, Reading> read() {
+        Map<String, Reading> readings = new TreeMap<>();
         kinds.forEach((name, kind) -> {
             Histogram micros = kind.micros.getIntervalHistogram();
             boolean none = micros.getTotalCount() == 0;
             readings.put(
                     name,
-                    new RunView.Reading(
+                    new Reading(
                             kind.answered.sum(),
                             kind.failed.sum(),
                             kind.unknown.sum(),

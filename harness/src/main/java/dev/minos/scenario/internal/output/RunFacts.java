@@ -3,9 +3,9 @@ package dev.minos.scenario.internal.output;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.ModeClients;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * @param clock ns since the run was made; everything recorded of it is dated by this clock
  */
 public record RunFacts(
-        Scenario scenario, ScenarioRun.Setup setup, RunDirectory directory, Instant started, LongSupplier clock) {
+        Scenario scenario, RunOrigin origin, RunDirectory directory, Instant started, LongSupplier clock) {
     /** The same facts with the read modes that the system declares, each with clients of its own. */
     public RunFacts on(SystemUnderTest system) {
         List<ReadMode> modes = StoreTraits.of(system)
@@ -29,7 +29,7 @@ public record RunFacts(
                 scenario,
                 draft -> draft.workload = ModeClients.separate(
                         draft.workload.on(claims(modes)), system.nodes().size()));
-        return new RunFacts(bound, setup, directory, started, clock);
+        return new RunFacts(bound, origin, directory, started, clock);
     }
 
     /** A scenario that expects a linearizable mode to fail breaks the store on purpose, so its staleness bounds are void. */
@@ -43,6 +43,6 @@ public record RunFacts(
     }
 
     public RunPolicy policy() {
-        return RunPolicy.of(scenario, setup.drawn());
+        return RunPolicy.of(scenario, origin.drawn());
     }
 }

@@ -51,7 +51,7 @@ public final class RunJson {
             throws IOException {
         RunInfo.Times times = new RunInfo.Times(run.started(), begunNanos, endedNanos, millis);
         AtomicFiles.write(
-                run.directory().run(), pretty(RunInfo.toJson(run.scenario(), run.setup(), system, times, pace)));
+                run.directory().run(), pretty(RunInfo.toJson(run.scenario(), run.origin(), system, times, pace)));
     }
 
     /** {@code verdict.json}. */

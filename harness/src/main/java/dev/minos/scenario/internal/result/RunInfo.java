@@ -15,7 +15,6 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.StalenessBound;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
@@ -247,12 +246,12 @@ public record RunInfo(
 
     /** The contents of the file. */
     public static ObjectNode toJson(
-            Scenario scenario, ScenarioRun.Setup setup, SystemUnderTest system, Times times, Pace pace) {
+            Scenario scenario, RunOrigin origin, SystemUnderTest system, Times times, Pace pace) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("scenario", scenario.name())
                 .put("description", scenario.description())
-                .put("suite", setup.suite())
-                .put("seed", setup.seed())
+                .put("suite", origin.suite())
+                .put("seed", origin.seed())
                 .put("system", system.name())
                 .put("workload", scenario.workload().kind().word())
                 .put("clients", scenario.workload().clients())
@@ -277,7 +276,7 @@ public record RunInfo(
         scenario.nodeOptions().keySet().stream().sorted().forEach(root.putArray("nodeOptions")::add);
         root.put("java", Runtime.version().toString())
                 .put("version", MinosVersion.current())
-                .put("command", setup.command());
+                .put("command", origin.command());
         return root;
     }
 

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.reuse;
 import dev.minos.fault.Need;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.Set;
@@ -11,10 +10,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A source of clusters that passes every call on to another one; a subclass overrides what it changes. */
-public abstract class ForwardingSystems implements ScenarioRun.Systems {
-    private final ScenarioRun.Systems systems;
+public abstract class ForwardingSystems implements Systems {
+    private final Systems systems;
 
-    protected ForwardingSystems(ScenarioRun.Systems systems) {
+    protected ForwardingSystems(Systems systems) {
         this.systems = systems;
     }
 

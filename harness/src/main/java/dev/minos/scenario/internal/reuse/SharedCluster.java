@@ -13,7 +13,6 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.SystemUnderTest;
@@ -41,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * their own. After {@link #close} every run directory looks as if its scenario had had a cluster of its own: it has the
  * system's description and its part of the logs, and the nodes' data if the scenario did not pass.
  */
-public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
+public final class SharedCluster implements Systems, AutoCloseable {
     private static final Duration READY_WITHIN = Duration.ofSeconds(5);
     private static final String LOG = "node.log";
     /** A node's log since the cluster started, in the directory of an episode that failed. */
@@ -52,7 +51,7 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
     private static final List<Function<RunDirectory, Path>> DESCRIPTIONS =
             List.of(RunDirectory::system, RunDirectory::systemClass, RunDirectory::hosts, RunDirectory::compose);
 
-    private final ScenarioRun.Systems systems;
+    private final Systems systems;
     private final List<Scenario> scenarios = new ArrayList<>();
     private final Map<String, LogSplitter> logs = new LinkedHashMap<>();
     /** Null in a suite. */
@@ -71,23 +70,17 @@ public final class SharedCluster implements ScenarioRun.Systems, AutoCloseable {
     private record Use(ClusterLease lease, RunDirectory directory) {}
 
     /** For the scenarios of a suite. */
-    public SharedCluster(ScenarioRun.Systems systems) {
+    public SharedCluster(Systems systems) {
         this.systems = systems;
         this.ownHome = null;
         this.settled = null;
     }
 
     /** For episodes, which reread each other's keys. Whatever is in {@code home} is deleted. */
-    SharedCluster(ScenarioRun.Systems systems, RunDirectory home) {
+    SharedCluster(Systems systems, RunDirectory home) {
         this.systems = systems;
         this.ownHome = home;
         this.settled = new SettledKeys();
-    }
-
-    /** The same settings with this cluster, and the scenario's seed. */
-    public ScenarioRun.Setup in(ScenarioRun.Setup setup, long seed) {
-        return new ScenarioRun.Setup(
-                seed, setup.suite(), setup.command(), this, setup.display(), setup.watcher(), setup.drawn());
     }
 
     /** The next scenario has these companions. */

@@ -99,7 +99,7 @@ public final class WarmCluster implements AutoCloseable {
         try (Closeable unlessPassed = () -> discardUnlessPassed(shared)) {
             ScenarioRun run = new ScenarioRun(
                     episode.withSeed(seed),
-                    shared.in(setup, seed),
+                    setup.on(shared, seed),
                     new RunDirectory(Files.createDirectories(runDirectory)));
             run.state().limitFaults(isOverBudget);
             current = run;
@@ -217,7 +217,7 @@ public final class WarmCluster implements AutoCloseable {
     }
 
     /** Makes clusters that can also take these faults. */
-    private record Equipping(ScenarioRun.Systems systems, List<Fault> faults) implements ScenarioRun.Systems {
+    private record Equipping(Systems systems, List<Fault> faults) implements Systems {
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
             if (faults.isEmpty()) {

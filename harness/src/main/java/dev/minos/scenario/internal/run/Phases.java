@@ -58,7 +58,7 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
                 conditions);
 
         try (StopMonitor monitor = monitor(context.system(), workloads.first().clients())) {
-            nemesis.follow(scenario, run.setup().seed(), events);
+            nemesis.follow(scenario, run.origin().seed(), events);
         }
         injector.healAll();
         state.enter("quiet");

@@ -17,6 +17,7 @@ import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.reach.Situations;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.FinalResults;
@@ -56,6 +57,7 @@ public final class RunExecution {
     private final @Nullable RunningTally tally;
 
     private final AcknowledgedWrites writes;
+    private final Systems systems;
     private final RunDisplays displays;
     private final Situations situations;
     private final Conditions conditions;
@@ -65,7 +67,8 @@ public final class RunExecution {
     private String silentLinks = "";
 
     /** @param parts the first one's scenario names the faults, and its directory gets what is recorded of the cluster */
-    public RunExecution(List<RunPart> parts, RunDisplays displays) {
+    public RunExecution(List<RunPart> parts, Systems systems, RunDisplays displays) {
+        this.systems = systems;
         this.displays = displays;
         this.processes = new RunProcesses(parts.get(0).run(), parts.get(0).system());
         this.supervisor = processes.supervisor();
@@ -220,7 +223,7 @@ public final class RunExecution {
             long before = System.nanoTime();
             system.start(START_PATIENCE);
             processes.begin(Duration.ofNanos(System.nanoTime() - before));
-            run.setup().systems().whenStarted(system, state::interrupted);
+            systems.whenStarted(system, state::interrupted);
             return true;
         } catch (IOException e) {
             if (state.interruptedSoon()) {
@@ -248,7 +251,7 @@ public final class RunExecution {
         List<String> troubles = new ArrayList<>();
         boolean isBroken;
         workloads.first().start(faults);
-        long seed = new SplittableRandom(run.setup().seed()).split().nextLong();
+        long seed = new SplittableRandom(run.origin().seed()).split().nextLong();
         try (Injector injector = new Injector(system.cluster(), faults, seed, supervisor);
                 SaturationMeter load = SaturationMeter.start(state.pace(), writes.fromNow())) {
             activeInjector = injector;

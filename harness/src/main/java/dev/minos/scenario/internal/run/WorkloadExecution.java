@@ -144,7 +144,7 @@ final class WorkloadExecution implements AutoCloseable {
         faults.onEntry(entry -> context().disturb());
         context.follow(run.policy(), supervisor.logs()::isDown);
         writers = new WriteModeClients(run, context);
-        SplittableRandom random = new SplittableRandom(run.setup().seed());
+        SplittableRandom random = new SplittableRandom(run.origin().seed());
         SplittableRandom unused = random.split(); // The first split seeds the faults.
         clients = Clients.start(context, random);
         writers.start();

@@ -8,14 +8,13 @@ import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Note;
@@ -28,8 +27,6 @@ import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.internal.spi.Simulated;
 import dev.minos.testing.Await;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -246,14 +243,9 @@ final class FinalChecksTest {
                 assertTrue(clients.stop(Duration.ofSeconds(30)));
                 staleReads.set(0);
                 shift.closingLog().record(new Request.Write("k0", "1"), "n1", () -> Reply.ok(null, -1, "n1"));
-                ScenarioRun.Setup setup = new ScenarioRun.Setup(
-                        1,
-                        null,
-                        "test",
-                        (scenario, home) -> store,
-                        new Progress.Display(new PrintWriter(Writer.nullWriter()), false));
+                RunOrigin origin = new RunOrigin(1, null, "test", false);
                 RunFacts run =
-                        new RunFacts(SCENARIO, setup, new RunDirectory(directory), Instant.EPOCH, System::nanoTime);
+                        new RunFacts(SCENARIO, origin, new RunDirectory(directory), Instant.EPOCH, System::nanoTime);
                 FinalResults all = new FinalChecks(
                                 run,
                                 shift,

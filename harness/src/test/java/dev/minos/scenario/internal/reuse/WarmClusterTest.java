@@ -121,7 +121,7 @@ final class WarmClusterTest {
 
     private WarmCluster cluster() {
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Systems stores = (scenario, directory) -> {
+        Systems stores = (scenario, directory) -> {
             data.clear();
             return new Store();
         };

@@ -11,6 +11,7 @@ import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.RunView;
 import dev.minos.scenario.Suite;
+import dev.minos.scenario.internal.client.Meter;
 import dev.minos.system.NodeStatus;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ final class LiveRuns implements LiveServer.Source {
     private record Sample(
             RunView view,
             long nanos,
-            Map<String, RunView.Reading> readings,
+            Map<String, Meter.Reading> readings,
             Map<String, Long> bytes,
             Map<String, Double> rates) {}
 
@@ -156,8 +157,8 @@ final class LiveRuns implements LiveServer.Source {
         Sample before = last != null && last.view() == now ? last : null;
         long nanos = System.nanoTime();
         double seconds = before == null ? 0 : (nanos - before.nanos()) / 1e9;
-        Map<String, RunView.Reading> readings = now.readings();
-        Map<String, RunView.Reading> then = before == null ? readings : before.readings();
+        Map<String, Meter.Reading> readings = now.readings();
+        Map<String, Meter.Reading> then = before == null ? readings : before.readings();
         readings.forEach((kind, reading) ->
                 kind(kinds.addObject().put("name", kind), reading, then.getOrDefault(kind, reading), seconds));
         Map<String, Long> bytes = new HashMap<>();
@@ -179,7 +180,7 @@ final class LiveRuns implements LiveServer.Source {
         last = new Sample(now, nanos, readings, bytes, rates);
     }
 
-    private static void kind(ObjectNode json, RunView.Reading now, RunView.Reading before, double seconds) {
+    private static void kind(ObjectNode json, Meter.Reading now, Meter.Reading before, double seconds) {
         json.put("answers", rate(now.answered() - before.answered(), seconds))
                 .put("failed", rate(now.failed() - before.failed(), seconds))
                 .put("unknown", rate(now.unknown() - before.unknown(), seconds))

@@ -24,6 +24,7 @@ import dev.minos.scenario.SuiteRun;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.ViolationText;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.UnexplainedResponses;
@@ -117,7 +118,7 @@ final class Running {
         terminal.flush();
     }
 
-    private List<RunResult> perform(Suite suite, ScenarioRun.Systems systems) throws IOException, InterruptedException {
+    private List<RunResult> perform(Suite suite, Systems systems) throws IOException, InterruptedException {
         boolean drawsByOne = isOne(suite) || suite.scenarios().stream().allMatch(one -> one.seed() == null);
         terminal.println("seed " + seed
                 + (!spec.optionsMap().containsKey("--seed")

@@ -8,17 +8,14 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.scenario.Catalogue;
-import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,11 +62,10 @@ final class NodeFailuresTest {
                     }
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
-        Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, "soak", "run", (scenario, where) -> system, display);
+        RunOrigin origin = new RunOrigin(1, "soak", "run", false);
         Scenario soak = Catalogue.scenario("soak").orElseThrow();
         failures = new NodeFailures(
-                new RunFacts(soak, setup, directory, Instant.EPOCH, () -> nanos), system, state, node -> events);
+                new RunFacts(soak, origin, directory, Instant.EPOCH, () -> nanos), system, state, node -> events);
     }
 
     @Test

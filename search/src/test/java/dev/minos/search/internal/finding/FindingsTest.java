@@ -22,6 +22,7 @@ import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.result.RunEvents;
+import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.strategy.Repeat;
@@ -579,7 +580,7 @@ final class FindingsTest {
     }
 
     private static ScenarioRun.Setup withoutClusters() {
-        ScenarioRun.Systems systems = (scenario, run) -> {
+        Systems systems = (scenario, run) -> {
             throw new IOException("no cluster");
         };
         Progress.Display nowhere = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);

@@ -1,0 +1,33 @@
+package dev.minos.scenario.internal.reuse;
+
+import dev.minos.fault.Need;
+import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.Scenario;
+import dev.minos.system.Means;
+import dev.minos.system.SystemUnderTest;
+import java.io.IOException;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the cluster that a scenario needs, not yet started. */
+public interface Systems {
+    SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException;
+
+    /** Why faults with these needs could not be injected into them, with a remedy; or null. */
+    default @Nullable String obstacle(Set<Need> needs) {
+        return Means.obstacle(needs);
+    }
+
+    /** Whether a fault can target the leader; if not, shrinking tries no such fault. */
+    default boolean reportsLeader() {
+        return true;
+    }
+
+    /**
+     * Called when a cluster is ready, before any client starts. An exception ends the run.
+     *
+     * @param stopped whether the user has stopped the run
+     */
+    default void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {}
+}
