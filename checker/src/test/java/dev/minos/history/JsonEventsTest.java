@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.internal.format.HistoryFileFixture;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +77,9 @@ class JsonEventsTest extends HistoryFileFixture {
             assertEquals(2, history.size());
             assertTrue(history.notes().get(0).contains("torn"));
         }
+        byte[] bytes = (LINES + last.substring(0, last.indexOf('é') + 1)).getBytes(StandardCharsets.UTF_8);
+        Path withinACharacter = Files.write(directory.resolve("torn"), Arrays.copyOf(bytes, bytes.length - 1));
+        assertEquals(2, Histories.read(withinACharacter).size());
         assertEquals(2, read(LINES + last.substring(0, 20) + "\0\0\0").size());
         assertRefused(LINES + last.replace(":5", ":\u00A05"), 6, "non-breaking space");
         assertRefused(LINES + last + last, 6, "expected the end of the line");

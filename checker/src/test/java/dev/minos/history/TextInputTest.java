@@ -86,11 +86,29 @@ class TextInputTest extends HistoryFileFixture {
                 ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8),
                 ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE),
                 text.getBytes(StandardCharsets.UTF_16),
-                text.getBytes(Charset.forName("windows-1252")),
+                ("\uFEFF" + text).getBytes(Charset.forName("UTF-32LE")),
                 text.replace('\n', '\r').getBytes(StandardCharsets.UTF_8),
                 text.replace("\n", " \n \n").getBytes(StandardCharsets.UTF_8))) {
             assertEquals(outline(expected), outline(Histories.read(Files.write(directory.resolve("bytes"), bytes))));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PLUME") // It holds only numbers.
+    void otherBytesAreRefusedWithTheirLineAndACommand(Format format) throws IOException {
+        String text = text(format, "\"ö\"").replace('é', 'e');
+        byte[] wide = ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16BE);
+        wide[2 * text.indexOf('ö') + 2] = (byte) 0xdc; // half a surrogate pair
+        for (byte[] bytes : List.of(
+                text.getBytes(StandardCharsets.ISO_8859_1),
+                text.stripTrailing().getBytes(StandardCharsets.ISO_8859_1),
+                wide)) {
+            Path file = Files.write(directory.resolve("bytes"), bytes);
+            HistoryFormatException e = assertThrows(HistoryFormatException.class, () -> Histories.read(file));
+            assertEquals(lineOfValue(format), e.line());
+            assertTrue(e.problem().contains("iconv"), e.problem());
+        }
+        assertEquals("\uFFFD", read(text(format, "\"\uFFFD\"")).operation(1).argument());
     }
 
     @ParameterizedTest

@@ -14,12 +14,12 @@ public final class Utf8 {
     private Utf8() {}
 
     public static boolean isValid(byte[] bytes) {
-        return firstMalformed(bytes, StandardCharsets.UTF_8) < 0;
+        return firstMalformed(bytes) < 0;
     }
 
-    /** The offset of the first byte that is not part of a character of the charset, or -1. */
-    public static int firstMalformed(byte[] bytes, Charset charset) {
-        CharsetDecoder decoder = charset.newDecoder();
+    /** The offset of the first byte that is not part of a character, or -1. */
+    public static int firstMalformed(byte[] bytes) {
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer scratch = CharBuffer.allocate(Math.min(bytes.length + 2, SCRATCH_CHARS));
         CoderResult result;

@@ -76,7 +76,7 @@ final class BodyTest {
             byte[] bad = HexFormat.of().parseHex(hex);
             assertFalse(Utf8.isValid(bad), hex);
             byte[] late = ByteBuffer.allocate(5000 + bad.length).put(5000, bad).array();
-            assertEquals(5000, Utf8.firstMalformed(late, UTF_8), hex);
+            assertEquals(5000, Utf8.firstMalformed(late), hex);
         }
         assertTrue(Utf8.isValid(new byte[0]));
         assertTrue(Utf8.isValid(("a" + Character.toString(0x1f600).repeat(3000)).getBytes(UTF_8)));

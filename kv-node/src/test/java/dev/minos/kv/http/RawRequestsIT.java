@@ -117,17 +117,6 @@ final class RawRequestsIT {
         assertTrue(said.endsWith("{\"good\":\"ab\"}"), said);
     }
 
-    /** Jackson reads UTF-16, too, in which Chinese text is shorter than in the log. */
-    @Test
-    void aBatchIsAsLargeAsWhatItSays() throws Exception {
-        String text = "\u5b66".repeat(1300);
-        String json = "{\"a\":\"" + text + "\",\"b\":\"" + text + "\",\"c\":\"" + text + "\"}";
-        String body = new String(json.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1);
-        String said = answers("POST /key HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: "
-                + body.length() + "\r\n\r\n" + body);
-        assertTrue(said.startsWith("HTTP/1.1 413 "), said);
-    }
-
     @Test
     void headerBombsAreRefused() throws Exception {
         String many = "X-A: b\r\n".repeat(10_000);

@@ -2,6 +2,7 @@ package dev.minos.history.internal.block;
 
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
+import dev.minos.history.internal.text.StrictReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Supplier;
@@ -80,6 +81,11 @@ public final class LineSource<T> {
 
     public int to() {
         return block.to(index);
+    }
+
+    /** The line as text; refuses it with a {@link BadInput} if it is not UTF-8. */
+    public String text() {
+        return StrictReader.decode(block.bytes, from(), to(), line);
     }
 
     /** Number of the line, from 1. */

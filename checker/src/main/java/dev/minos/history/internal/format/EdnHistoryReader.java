@@ -50,6 +50,7 @@ public final class EdnHistoryReader {
                     line = edn.line() + scanned.lineEndsBefore();
                     text.startRecord(line);
                     edn.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
+                    text.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
                     scanned.raw().line = line;
                     events.add(scanned.raw());
                     continue;

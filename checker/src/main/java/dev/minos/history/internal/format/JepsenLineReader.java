@@ -72,19 +72,15 @@ public final class JepsenLineReader {
                 if (scanned != null) {
                     addScanned(scanned);
                 } else if (format == Format.JEPSEN_LOG) {
-                    addLogLine(text());
+                    addLogLine(lines.text());
                 } else {
-                    addTextLine(text());
+                    addTextLine(lines.text());
                 }
             } catch (IllegalArgumentException e) {
                 throw new BadInput(lines.line(), String.valueOf(e.getMessage()));
             }
         }
         return events.build();
-    }
-
-    private String text() throws IOException {
-        return RecordReader.decode(lines.buffer(), lines.from(), lines.to());
     }
 
     private void addScanned(JepsenEvents.Raw raw) {

@@ -104,6 +104,7 @@ public final class JsonHistoryReader {
         long parsedLines = parser.currentLocation().getLineNr();
         for (var scanned = input.take(); scanned != null; scanned = input.take()) {
             linesScanned += scanned.lineEnds();
+            text.addLines(scanned.lineEnds());
             JepsenEvents.Raw raw = scanned.raw();
             raw.line = parsedLines + linesScanned;
             try {

@@ -60,7 +60,7 @@ final class JsonlReader {
         }
         try {
             return JsonHistoryReader.event(lines.line(), fields());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | BadInput e) {
             if (lines.terminated() || Limits.isExceeded(e) || !isTorn(lines.buffer(), lines.from(), lines.to())) {
                 throw e;
             }
@@ -73,7 +73,7 @@ final class JsonlReader {
     private Map<String, @Nullable Object> fields() throws IOException {
         // Characters, not bytes: then an error names the whole character.
         try (JsonParser parser =
-                Json.FACTORY.createParser(RecordReader.decode(lines.buffer(), lines.from(), lines.to()))) {
+                Json.FACTORY.createParser(lines.text())) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("expected a JSON object on each line");
             }

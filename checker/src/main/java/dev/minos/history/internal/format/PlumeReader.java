@@ -60,7 +60,7 @@ public final class PlumeReader {
 
     public HistoryDraft read() throws IOException {
         while (lines.next()) {
-            String line = RecordReader.decode(lines.buffer(), lines.from(), lines.to())
+            String line = lines.text()
                     .strip();
             if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("//")) {
                 parse(line);

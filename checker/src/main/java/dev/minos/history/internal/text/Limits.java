@@ -23,7 +23,7 @@ public final class Limits {
     private Limits() {}
 
     /** Whether a parser failed on a limit rather than on the syntax. */
-    public static boolean isExceeded(IllegalArgumentException e) {
+    public static boolean isExceeded(RuntimeException e) {
         return List.of(TOO_LONG, TOO_MANY_VALUES, TOO_DEEP, NUMBER_TOO_LONG).contains(String.valueOf(e.getMessage()));
     }
 }

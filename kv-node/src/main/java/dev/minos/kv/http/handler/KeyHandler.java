@@ -92,14 +92,6 @@ final class KeyHandler {
         if (changes.isEmpty()) {
             throw new BadRequestException("the body sets no key");
         }
-        // A body in UTF-16 may be smaller than what it says.
-        long bytes = changes.stream()
-                .mapToLong(change -> change.key().length + Objects.requireNonNull(change.value()).length)
-                .sum();
-        if (bytes > limits.batchBytes()) {
-            throw new BadRequestException(
-                    413, "the batch has " + bytes + " bytes; the limit is " + limits.batchBytes());
-        }
         write(exchange, changes, List.of());
     }
 

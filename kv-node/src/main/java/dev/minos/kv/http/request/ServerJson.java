@@ -63,20 +63,14 @@ public final class ServerJson {
         }
     }
 
-    /** Jackson accepts or replaces malformed text. It detects UTF-16 and UTF-32 from the first bytes (RFC 4627 §3). */
+    /** Jackson accepts or replaces malformed text, and takes a zero among the first bytes for UTF-16 or UTF-32. */
     private static void requireText(byte[] body) {
-        int first =
-                body.length < 2 ? -1 : Short.toUnsignedInt(ByteBuffer.wrap(body).getShort());
-        boolean wide = body.length >= 4 && (first == 0 || (body[2] == 0 && body[3] == 0));
-        Charset charset = StandardCharsets.UTF_8;
-        if (first == 0xFEFF || (first >= 0 && body[0] == 0)) {
-            charset = wide ? Charset.forName("UTF-32BE") : StandardCharsets.UTF_16BE;
-        } else if (first == 0xFFFE || (first >= 0 && body[1] == 0)) {
-            charset = wide ? Charset.forName("UTF-32LE") : StandardCharsets.UTF_16LE;
-        }
-        int offset = Utf8.firstMalformed(body, charset);
+        int offset = Utf8.firstMalformed(body);
         if (offset >= 0) {
-            throw new BadRequestException("the body is not valid " + charset + " at byte " + offset);
+            throw new BadRequestException("the body is not valid UTF-8 at byte " + offset);
+        }
+        if (body.length > 1 && (body[0] == 0 || body[1] == 0)) {
+            throw new BadRequestException("the body is not JSON in UTF-8");
         }
     }
 

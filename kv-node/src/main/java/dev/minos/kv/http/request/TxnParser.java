@@ -34,7 +34,6 @@ public final class TxnParser {
     private final Limits limits;
     private final Function<byte[], LogClock> clocks;
     private int elements;
-    private long bytes;
     /** Where the element begins that is being interpreted; 0 while tokens are read. */
     private int elementLine;
 
@@ -220,11 +219,6 @@ public final class TxnParser {
                     : base64 == null ? null : Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
             throw new BadRequestException("\"" + name + "Base64\" is not Base64");
-        }
-        // A body in UTF-16 can be smaller than its log entry.
-        bytes += decoded == null ? 0 : decoded.length;
-        if (bytes > limits.batchBytes()) {
-            throw new BadRequestException(413, "a transaction can have at most " + limits.batchBytes() + " bytes");
         }
         return decoded;
     }

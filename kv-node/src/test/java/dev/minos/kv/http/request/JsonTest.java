@@ -25,20 +25,15 @@ final class JsonTest {
     }
 
     @Test
-    void everyUnicodeEncodingIsReadWithAndWithoutByteOrderMark() {
+    void onlyUtf8IsReadWithOrWithoutByteOrderMark() {
         String value = "\u00fc" + Character.toString(0x1f600);
-        for (String charset : List.of("UTF-8", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE")) {
-            for (String mark : List.of("", "\uFEFF")) {
-                byte[] body = (mark + "{\"k\":\"" + value + "\"}").getBytes(Charset.forName(charset));
-                assertEquals(Map.of("k", value), ServerJson.batch(body, 1), charset);
+        for (String mark : List.of("", "\uFEFF")) {
+            assertEquals(Map.of("k", value), ServerJson.batch((mark + "{\"k\":\"" + value + "\"}").getBytes(UTF_8), 1));
+            for (String charset : List.of("UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE")) {
+                byte[] body = (mark + "{\"id\":\"1\"}").getBytes(Charset.forName(charset));
+                assertTrue(rejection(body).contains("UTF-8"), charset);
             }
         }
-    }
-
-    @Test
-    void aLoneSurrogateInUtf16IsNotReplaced() {
-        byte[] body = HexFormat.of().parseHex("007b0022006900640022003a0022d8000022007d");
-        assertEquals("the body is not valid UTF-16BE at byte 14", rejection(body));
     }
 
     @Test
