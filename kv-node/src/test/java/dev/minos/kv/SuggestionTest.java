@@ -26,8 +26,6 @@ final class SuggestionTest {
 
     @Test
     void swappedNeighboursAreOneMistake() {
-        assertEquals(1, Suggestion.distance("ab", "ba"));
-        assertEquals(3, Suggestion.distance("", "abc"));
-        assertEquals(1, Suggestion.distance("abc", "abd"));
+        assertEquals(" Did you mean 'halves'?", Suggestion.of("ahlvse", KNOWN));
     }
 }

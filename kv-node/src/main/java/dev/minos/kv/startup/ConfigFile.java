@@ -85,7 +85,10 @@ public final class ConfigFile implements IDefaultValueProvider {
         text.flip();
         if (isMalformed) {
             int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-            throw mistake(file, line, "this is not UTF-8 text; convert the file, for example with 'iconv -f WINDOWS-1252 -t UTF-8 FILE > NEW'");
+            throw mistake(
+                    file,
+                    line,
+                    "this is not UTF-8 text; convert the file, for example with 'iconv -f WINDOWS-1252 -t UTF-8 FILE > NEW'");
         }
         return text.toString();
     }

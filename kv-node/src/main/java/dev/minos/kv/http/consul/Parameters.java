@@ -1,5 +1,6 @@
 package dev.minos.kv.http.consul;
 
+import dev.minos.kv.http.Durations;
 import dev.minos.kv.http.request.BadRequestException;
 import dev.minos.kv.http.request.Level;
 import dev.minos.kv.http.request.Target;
@@ -7,17 +8,11 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the query parameters and durations of Consul's API; bad ones are a {@link BadRequestException}. */
 final class Parameters {
     static final String DATACENTER = "dc1";
-
-    private static final Pattern PART =
-            Pattern.compile("(\\d{1,19}(?:\\.\\d{0,19})?|\\.\\d{1,19})(ns|us|µs|μs|ms|s|m|h)");
-    private static final int LONGEST_DURATION_CHARS = 64;
 
     private Parameters() {}
 
@@ -70,24 +65,8 @@ final class Parameters {
 
     /** In the notation of Go, such as 1m30s. A negative duration counts as zero. */
     static Duration duration(String text, String name) {
-        BigDecimal nanos = BigDecimal.ZERO;
-        Matcher part = PART.matcher(text);
-        int start = text.startsWith("+") || text.startsWith("-") ? 1 : 0;
-        int end = start;
-        while (end < LONGEST_DURATION_CHARS && part.region(end, text.length()).lookingAt()) {
-            long unit = switch (part.group(2)) {
-                case "h" -> 3_600_000_000_000L;
-                case "m" -> 60_000_000_000L;
-                case "s" -> 1_000_000_000;
-                case "ms" -> 1_000_000;
-                case "ns" -> 1;
-                default -> 1_000;
-            };
-            nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
-            end = part.end();
-        }
-        if (!text.substring(start).equals("0")
-                && (end == start || end < text.length() || nanos.toBigInteger().bitLength() >= Long.SIZE)) {
+        BigDecimal nanos = Durations.nanos(text.startsWith("+") || text.startsWith("-") ? text.substring(1) : text);
+        if (nanos == null || nanos.toBigInteger().bitLength() >= Long.SIZE) {
             throw new BadRequestException(
                     "Invalid " + name + ": '" + text + "' is not a duration such as 500ms, 10s or 1m30s");
         }

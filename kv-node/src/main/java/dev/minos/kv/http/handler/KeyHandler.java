@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Reads and writes of keys. Called on worker threads, which may block for a moment; answers come from any thread. */
 final class KeyHandler {

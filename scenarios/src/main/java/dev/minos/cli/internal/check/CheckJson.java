@@ -1,5 +1,8 @@
 package dev.minos.cli.internal.check;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +15,9 @@ import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.MeasuresJson;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.RunVerdict;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +32,7 @@ public final class CheckJson {
     private CheckJson() {}
 
     public static String line(JudgedHistory judged) {
-        return JsonText.of(object(judged));
+        return text(object(judged));
     }
 
     /** And per mode and key that is linearizable the indexes of its operations in an order in which they can have happened. */
@@ -44,7 +50,7 @@ public final class CheckJson {
                 order.operations().forEach(operation -> indexes.add(operation.index()));
             }
         }
-        return JsonText.of(json);
+        return text(json);
     }
 
     private static ObjectNode object(JudgedHistory judged) {
@@ -134,7 +140,7 @@ public final class CheckJson {
 
     /** A file that could not be read: {@code valid} is unknown, the reason names the line. */
     public static String unreadable(String file, @Nullable String reason) {
-        return JsonText.of(unchecked(file, reason));
+        return text(unchecked(file, reason));
     }
 
     private static ObjectNode unchecked(String file, @Nullable String reason) {
@@ -220,5 +226,18 @@ public final class CheckJson {
                 .figures()
                 .forEach((name, value) ->
                         json.withObjectProperty("figures").put(name, new BigDecimal(value.toString())));
+    }
+
+    /** Unlike {@code toString}, this needs no ObjectMapper, which takes longer to set up than most checks run. */
+    private static String text(ObjectNode json) {
+        StringWriter text = new StringWriter();
+        try (JsonParser in = json.traverse();
+                JsonGenerator out = new JsonFactory().createGenerator(text)) {
+            in.nextToken();
+            out.copyCurrentStructure(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 }
