@@ -83,7 +83,9 @@ public final class YamlMap {
             return text.toString();
         } catch (CharacterCodingException e) {
             throw new FileMistakeException(
-                    file.toString(), lineOfBadCharacter(bytes), "This line is not UTF-8: convert the file, for example with 'iconv -f WINDOWS-1252 -t UTF-8 FILE > NEW'.");
+                    file.toString(),
+                    lineOfBadCharacter(bytes),
+                    "This line is not UTF-8: convert the file, for example with 'iconv -f WINDOWS-1252 -t UTF-8 FILE > NEW'.");
         }
     }
 

@@ -19,7 +19,6 @@ import dev.minos.cli.internal.check.HistoryJudge;
 import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.TransactionChoice;
 import dev.minos.cli.internal.support.OptionValues;
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.cli.internal.support.Terminal;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
@@ -30,7 +29,6 @@ import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -242,45 +240,11 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Command of another checker to time with --bench; {file} is replaced by the history.")
     private @Nullable String peer;
 
-    /** Null if picocli must read these arguments. */
-    static @Nullable CheckCommand of(PlainArguments arguments) {
-        CheckCommand command = new CheckCommand();
-        return arguments.command("check") && command.read(arguments) ? command : null;
-    }
-
-    private boolean read(PlainArguments arguments) {
-        model = arguments.value("--model");
-        consistency = arguments.values("--consistency");
-        initial = arguments.value("--initial");
-        nilRead = arguments.value("--nil-read", nilRead);
-        failOnVacuous = arguments.flag("--fail-on-vacuous");
-        independent = arguments.flag("--independent");
-        singleKey = arguments.flag("--single-key");
-        mode = arguments.value("--mode");
-        format = arguments.value("--format", format);
-        fields = arguments.values("--field");
-        failedCas = arguments.value("--failed-cas");
-        timeout = arguments.value("--timeout", timeout);
-        exhaustive = arguments.flag("--exhaustive");
-        json = arguments.flag("--json");
-        paths = new ArrayList<>();
-        for (String path : arguments.parameters()) {
-            try {
-                paths.add(Path.of(path));
-            } catch (InvalidPathException e) {
-                return false;
-            }
-        }
-        return !paths.isEmpty();
-    }
-
     @Override
     public Integer call() throws IOException {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
-        return call(line.getOut(), line.getErr());
-    }
-
-    int call(PrintWriter out, PrintWriter err) throws IOException {
+        PrintWriter out = line.getOut();
+        PrintWriter err = line.getErr();
         boolean showsProgress =
                 !json && bench == 0 && Terminal.standardOutput(out).rewritable();
         try (CheckProgress progress = showsProgress ? CheckProgress.on(out) : CheckProgress.none()) {
@@ -467,8 +431,6 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private RuntimeException usage(String sentence) {
-        return spec == null
-                ? new UsageException(Main.withAdvice(sentence, "minos check"))
-                : new ParameterException(spec.commandLine(), sentence);
+        return new ParameterException(Objects.requireNonNull(spec).commandLine(), sentence);
     }
 }

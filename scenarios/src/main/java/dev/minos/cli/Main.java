@@ -2,13 +2,10 @@ package dev.minos.cli;
 
 import dev.minos.cli.internal.command.HelpLayout;
 import dev.minos.cli.internal.command.MaelstromArguments;
-import dev.minos.cli.internal.command.PlainKv;
 import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.cli.internal.support.CommandLogging;
 import dev.minos.cli.internal.support.Failure;
 import dev.minos.cli.internal.support.LinuxCommands;
-import dev.minos.cli.internal.support.PlainArguments;
-import dev.minos.cli.internal.support.PlainCommand;
 import dev.minos.scenario.MinosVersion;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.PrintWriter;
@@ -16,13 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -34,6 +34,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Inject faults into a replicated key-value store and check what its clients observed.",
         synopsisSubcommandLabel = "COMMAND")
 public final class Main implements Runnable {
+    /** These commands of {@code kv} have no shutdown hook that sends a request. */
+    private static final Set<String> ONE_REQUEST = Set.of("get", "put", "delete", "cas");
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -61,13 +64,20 @@ public final class Main implements Runnable {
 
     private static void executeAndExit(String[] arguments) {
         CommandLogging.install();
+        // Picocli would open every jar in search of Groovy, which takes a fifth of a short command's time.
+        System.setProperty("picocli.disable.closures", "true");
         // Numbers are read by programs, too.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        PlainCommand plain = plain(arguments);
-        int code = execute(plain, out, err, arguments);
-        if (plain != null) { // other commands may have shutdown hooks that send requests
+        // The manifest has been read already, whereas picocli's model takes longer to build than the rest of the start.
+        String version = Main.class.getPackage().getImplementationVersion();
+        if (version != null && List.of(arguments).equals(List.of("--version"))) {
+            out.println("minos " + version);
+            return;
+        }
+        int code = execute(out, err, arguments);
+        if (arguments.length > 1 && arguments[0].equals("kv") && ONE_REQUEST.contains(arguments[1])) {
             stopHttpClients();
         }
         System.exit(code);
@@ -88,13 +98,9 @@ public final class Main implements Runnable {
 
     /** Runs one command line and returns its exit code. */
     static int execute(PrintWriter out, PrintWriter err, String... typed) {
-        return execute(plain(typed), out, err, typed);
-    }
-
-    private static int execute(@Nullable PlainCommand plain, PrintWriter out, PrintWriter err, String[] typed) {
         int code;
         try {
-            code = plain == null ? parseAndExecute(out, err, typed) : plain.run(out, err);
+            code = parseAndExecute(out, err, typed);
         } catch (Exception | Error e) {
             // The JVM's own exit code for this would be 1, and 1 says that consistency was violated.
             code = failed(e, err);
@@ -102,28 +108,6 @@ public final class Main implements Runnable {
         out.flush();
         err.flush();
         return code;
-    }
-
-    /** Null if picocli must read the command line. */
-    private static @Nullable PlainCommand plain(String... words) {
-        switch (words.length == 0 ? "" : words[0]) {
-            case "--version":
-                // The manifest has been read already, whereas looking for a resource searches the JDK's modules.
-                String version = Main.class.getPackage().getImplementationVersion();
-                return words.length > 1 || version == null
-                        ? null
-                        : (out, err) -> {
-                            out.println("minos " + version);
-                            return ExitCode.AS_EXPECTED;
-                        };
-            case "check":
-                CheckCommand check = CheckCommand.of(new PlainArguments(words));
-                return check == null ? null : check::call;
-            case "kv":
-                return PlainKv.of(words);
-            default:
-                return null;
-        }
     }
 
     private static int failed(Throwable exception, PrintWriter err) {
@@ -135,15 +119,16 @@ public final class Main implements Runnable {
     private static int parseAndExecute(PrintWriter out, PrintWriter err, String... typed) {
         String[] arguments = MaelstromArguments.translated(List.of(typed), note -> err.println("minos: " + note))
                 .toArray(String[]::new);
+        Execution execution = new Execution();
         CommandLine line = Subcommands.addTo(new CommandLine(new Main()), List.of(arguments))
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
                 // An argument may be a value that begins so.
                 .setExpandAtFiles(false)
-                .setExecutionStrategy(Main::executeIfSupported)
-                .setParameterExceptionHandler((exception, unused) -> wrongUsage(exception))
-                .setExecutionExceptionHandler((exception, command, unused) -> failed(exception, command.getErr()));
+                .setExecutionStrategy(execution)
+                .setParameterExceptionHandler(execution)
+                .setExecutionExceptionHandler(execution);
         configureSubcommands(line);
         HelpLayout.install(line);
         if (arguments.length == 0) {
@@ -153,18 +138,35 @@ public final class Main implements Runnable {
         return line.execute(arguments);
     }
 
-    private static int executeIfSupported(CommandLine.ParseResult parsed) {
-        String command = LinuxCommands.workHere() ? null : LinuxCommands.in(parsed);
-        if (command == null) {
-            return new CommandLine.RunLast().execute(parsed);
+    /** A class, because a lambda would keep picocli's interface out of the class archive. */
+    private static final class Execution
+            implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
+        @Override
+        public int execute(ParseResult parsed) {
+            String command = LinuxCommands.workHere() ? null : LinuxCommands.in(parsed);
+            if (command == null) {
+                return new CommandLine.RunLast().execute(parsed);
+            }
+            parsed.commandSpec().commandLine().getErr().println("minos: " + LinuxCommands.refusal(command));
+            return ExitCode.TESTBED;
         }
-        parsed.commandSpec().commandLine().getErr().println("minos: " + LinuxCommands.refusal(command));
-        return ExitCode.TESTBED;
+
+        @Override
+        public int handleParseException(ParameterException exception, String[] arguments) {
+            return wrongUsage(exception);
+        }
+
+        @Override
+        public int handleExecutionException(Exception exception, CommandLine command, ParseResult parsed) {
+            return failed(exception, command.getErr());
+        }
     }
 
     private static void configureSubcommands(CommandLine command) {
         command.getSubcommands().forEach((name, line) -> {
-            line.getCommandSpec().version(command.getCommandSpec().version());
+            if (line.getCommandSpec().versionProvider() == null) {
+                line.getCommandSpec().versionProvider(new Version());
+            }
             if (name.equals("fault")) {
                 // In 'minos fault clock n3 -5s' the last word is not an option.
                 line.setStopAtPositional(true);
@@ -208,7 +210,7 @@ public final class Main implements Runnable {
     }
 
     /** The first line of a complaint about the usage of a command, and where to read more. */
-    static String withAdvice(String complaint, String command) {
+    private static String withAdvice(String complaint, String command) {
         String text = complaint.lines().findFirst().orElse(complaint).strip();
         boolean ends = text.endsWith("?") || text.endsWith(".") || text.endsWith("…");
         return text + (ends ? "" : ".") + " See '" + command + " --help'.";

@@ -10,7 +10,6 @@ import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.Lookalikes;
-import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -14,7 +14,6 @@ import dev.minos.history.internal.format.JepsenEvents.Raw;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.JsonErrors;
 import dev.minos.history.internal.text.Limits;
-import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -72,8 +71,7 @@ final class JsonlReader {
 
     private Map<String, @Nullable Object> fields() throws IOException {
         // Characters, not bytes: then an error names the whole character.
-        try (JsonParser parser =
-                Json.FACTORY.createParser(lines.text())) {
+        try (JsonParser parser = Json.FACTORY.createParser(lines.text())) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("expected a JSON object on each line");
             }

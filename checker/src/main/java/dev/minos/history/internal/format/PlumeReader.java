@@ -9,7 +9,6 @@ import dev.minos.history.internal.column.PackedSteps;
 import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Lookalikes;
-import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -60,8 +59,7 @@ public final class PlumeReader {
 
     public HistoryDraft read() throws IOException {
         while (lines.next()) {
-            String line = lines.text()
-                    .strip();
+            String line = lines.text().strip();
             if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("//")) {
                 parse(line);
             }

@@ -63,13 +63,28 @@ public final class HelpLayout {
         CommandLine parent = command.getParent();
         List<Group> groups = parent != null && parent.getParent() == null ? GROUPS.get(command.getCommandName()) : null;
         if (groups != null) {
-            sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> options(help, groups));
+            sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new Grouped(groups));
         }
         for (String key : WRAPPED) {
             IHelpSectionRenderer section = Objects.requireNonNull(sections.get(key));
-            sections.put(key, help -> wrapped(help, section));
+            sections.put(key, new Wrapped(section));
         }
         command.getSubcommands().values().forEach(HelpLayout::install);
+    }
+
+    /** The renderers are classes, because a lambda would keep picocli's interface out of the class archive. */
+    private record Grouped(List<Group> groups) implements IHelpSectionRenderer {
+        @Override
+        public String render(Help help) {
+            return options(help, groups);
+        }
+    }
+
+    private record Wrapped(IHelpSectionRenderer section) implements IHelpSectionRenderer {
+        @Override
+        public String render(Help help) {
+            return wrapped(help, section);
+        }
     }
 
     private static String options(Help help, List<Group> groups) {

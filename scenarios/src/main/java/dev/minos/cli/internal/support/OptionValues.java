@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Converts and checks the values of options. Each method returns the value or throws a {@link UsageException}. These are
- * not picocli converters, because {@code check} and {@code kv} usually start without picocli.
+ * Converts and checks the values of options. Each method returns the value or throws a {@link UsageException}.
  */
 public final class OptionValues {
     private OptionValues() {}

@@ -1,9 +1,7 @@
 package dev.minos.cli.kv.internal;
 
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Write;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,18 +18,6 @@ public final class CasCommand extends KvSubcommand {
 
     @Parameters(index = "2", paramLabel = "VALUE", description = "New value.")
     private String value = "";
-
-    @Override
-    boolean readOwn(PlainArguments arguments) {
-        List<String> parameters = arguments.parameters();
-        if (parameters.size() != 3) {
-            return false;
-        }
-        key = parameters.get(0);
-        expected = parameters.get(1);
-        value = parameters.get(2);
-        return true;
-    }
 
     @Override
     int with(KvClient client) {

@@ -3,7 +3,6 @@ package dev.minos.cli.kv.internal;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.KvClient;
 import dev.minos.system.PemTls;
 import dev.minos.system.local.StateFile;
@@ -65,24 +64,6 @@ public final class Connection {
             paramLabel = "10s",
             description = "Time limit, including retries. Default: " + DEFAULT_TIMEOUT + ".")
     private @Nullable String timeout;
-
-    /** Takes the usual options without picocli. Null if a value could be the name of a subcommand, and so be missing. */
-    public static @Nullable Connection of(PlainArguments arguments) {
-        Connection connection = new Connection();
-        connection.endpoints = arguments.values("--endpoint");
-        connection.token = arguments.value("--token");
-        connection.timeout = arguments.value("--timeout");
-        String endpoint = connection.endpoints.isEmpty() ? null : connection.endpoints.get(0);
-        return isWord(endpoint) || isWord(connection.token) || isWord(connection.timeout) ? null : connection;
-    }
-
-    private static boolean isWord(@Nullable String value) {
-        int letters = 0;
-        while (value != null && letters < value.length() && Character.isLowerCase(value.charAt(letters))) {
-            letters++;
-        }
-        return value != null && letters == value.length();
-    }
 
     /** Takes each option that was not given here from the nearest enclosing command that has it. */
     Connection inheriting(CommandSpec command) {

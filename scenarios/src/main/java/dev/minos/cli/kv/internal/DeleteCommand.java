@@ -2,11 +2,9 @@ package dev.minos.cli.kv.internal;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Write;
 import dev.minos.kv.client.WriteResult;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,16 +30,6 @@ public final class DeleteCommand extends KvSubcommand {
 
     @Mixin
     private WriteConditions terms = new WriteConditions();
-
-    @Override
-    boolean readOwn(PlainArguments arguments) {
-        List<String> parameters = arguments.parameters();
-        if (parameters.size() != 1) {
-            return false;
-        }
-        key = parameters.get(0);
-        return true;
-    }
 
     @Override
     int with(KvClient client) {

@@ -2,12 +2,10 @@ package dev.minos.cli.kv.internal;
 
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Level;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,18 +25,6 @@ public final class GetCommand extends KvSubcommand {
 
     @Option(names = "--raw", description = "Print the raw bytes of the value, without a trailing newline.")
     private boolean raw;
-
-    @Override
-    boolean readOwn(PlainArguments arguments) {
-        level = arguments.value("--level", level);
-        raw = arguments.flag("--raw");
-        List<String> parameters = arguments.parameters();
-        if (parameters.size() != 1) {
-            return false;
-        }
-        key = parameters.get(0);
-        return true;
-    }
 
     @Override
     int with(KvClient client) {

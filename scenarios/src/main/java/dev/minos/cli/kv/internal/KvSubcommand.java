@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.Entry;
 import dev.minos.kv.client.KvClient;
@@ -50,29 +49,13 @@ public abstract class KvSubcommand implements Callable<Integer> {
     /** Does it; the exit code. */
     abstract int with(KvClient client) throws IOException, InterruptedException;
 
-    /** Takes the arguments without picocli. Returns whether it could. */
-    public final boolean read(Connection given, PlainArguments arguments) {
-        connection = given;
-        json = arguments.flag("--json");
-        return readOwn(arguments);
-    }
-
-    boolean readOwn(PlainArguments arguments) {
-        return false;
-    }
-
     @Override
     public final Integer call() throws IOException, InterruptedException {
         CommandLine line = Objects.requireNonNull(spec).commandLine();
         connection.inheriting(spec);
-        return call(line.getOut(), line.getErr(), line.getParseResult().originalArgs());
-    }
-
-    public final int call(PrintWriter output, PrintWriter errors, List<String> typed)
-            throws IOException, InterruptedException {
-        out = output;
-        err = errors;
-        words = typed;
+        out = line.getOut();
+        err = line.getErr();
+        words = line.getParseResult().originalArgs();
         // Java has put this character in place of each byte that is no UTF-8: another key would be written than was
         // meant.
         if (words().stream().anyMatch(word -> word.indexOf(NO_TEXT) >= 0)) {

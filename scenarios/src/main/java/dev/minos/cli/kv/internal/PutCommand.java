@@ -2,14 +2,12 @@ package dev.minos.cli.kv.internal;
 
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
-import dev.minos.cli.internal.support.PlainArguments;
 import dev.minos.kv.client.Bytes;
 import dev.minos.kv.client.KvClient;
 import dev.minos.kv.client.Write;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,19 +44,6 @@ public final class PutCommand extends KvSubcommand {
 
     @Mixin
     private WriteConditions terms = new WriteConditions();
-
-    @Override
-    boolean readOwn(PlainArguments arguments) {
-        ttl = arguments.value("--ttl");
-        absent = arguments.flag("--if-absent");
-        List<String> parameters = arguments.parameters();
-        if (parameters.isEmpty() || parameters.size() > 2) {
-            return false;
-        }
-        key = parameters.get(0);
-        value = parameters.size() == 2 ? parameters.get(1) : null;
-        return true;
-    }
 
     @Override
     int with(KvClient client) throws IOException {
