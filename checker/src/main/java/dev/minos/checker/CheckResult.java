@@ -1,6 +1,7 @@
 package dev.minos.checker;
 
-import dev.minos.checker.internal.knossos.Opinion;
+import dev.minos.checker.KeyResult.Opinion;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,13 +92,28 @@ public final class CheckResult {
         if (verdict instanceof Verdict.Violated violated) {
             List<Anomaly> found =
                     violated.counterexamples().stream().map(naming).toList();
-            return Opinion.counted(
-                    new CheckResult(Validity.INVALID, verdict.operations(), found, null, verdict), verdict.keys());
+            return new CheckResult(Validity.INVALID, verdict.operations(), found, null, verdict)
+                    .withOpinions(verdict.keys());
         }
         String reason = verdict instanceof Verdict.Unknown unknown ? unknown.reason() : null;
         Validity validity = reason == null ? Validity.VALID : Validity.UNKNOWN;
-        return Opinion.counted(
-                new CheckResult(validity, verdict.operations(), List.of(), reason, verdict), verdict.keys());
+        return new CheckResult(validity, verdict.operations(), List.of(), reason, verdict).withOpinions(verdict.keys());
+    }
+
+    /** Adds the number of keys with each opinion as a detail, if Knossos was asked. */
+    private CheckResult withOpinions(List<KeyResult> keys) {
+        if (keys.isEmpty() || keys.get(0).knossos() == null) {
+            return this;
+        }
+        List<String> counts = new ArrayList<>();
+        String total = " of " + keys.size() + (keys.size() == 1 ? " key" : " keys");
+        for (Opinion opinion : Opinion.values()) {
+            long count = keys.stream().filter(key -> key.knossos() == opinion).count();
+            if (count > 0 || opinion == Opinion.AGREED || opinion == Opinion.OUT_OF_TIME) {
+                counts.add(opinion.text + " on " + count + (opinion == Opinion.AGREED ? total : ""));
+            }
+        }
+        return withDetail("Knossos", counts);
     }
 
     /** The same result with one more named fact, such as the isolation levels that the history refutes. */

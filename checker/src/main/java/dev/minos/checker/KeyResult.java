@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     happen are left out
  * @param counterexample when violated
  * @param limit when unknown, the limit that was hit; null if there is another reason
+ * @param knossos how the answer of Knossos compares with ours; null if it was not asked
  */
 public record KeyResult(
         @Nullable Object key,
@@ -28,7 +29,23 @@ public record KeyResult(
         String reason,
         Witness witness,
         @Nullable Counterexample counterexample,
-        @Nullable Limit limit) {
+        @Nullable Limit limit,
+        @Nullable Opinion knossos) {
+
+    /** A result on which Knossos was not asked. */
+    public KeyResult(
+            @Nullable Object key,
+            Decision decision,
+            int operations,
+            String engine,
+            long nanos,
+            long explainNanos,
+            String reason,
+            Witness witness,
+            @Nullable Counterexample counterexample,
+            @Nullable Limit limit) {
+        this(key, decision, operations, engine, nanos, explainNanos, reason, witness, counterexample, limit, null);
+    }
     /** A result that no limit caused. */
     public KeyResult(
             @Nullable Object key,
@@ -48,6 +65,22 @@ public record KeyResult(
         LINEARIZABLE,
         VIOLATED,
         UNKNOWN
+    }
+
+    /** How the answer of Knossos compares with ours. */
+    public enum Opinion {
+        AGREED("agreed"),
+        OUT_OF_TIME("ran out of time"),
+        GAVE_UP("ran out of memory or crashed"),
+        /** We have no verdict, or ours may rest on a CAS mismatch, which Knossos ignores. */
+        INCOMPARABLE("could not be compared"),
+        DISAGREED("disagreed");
+
+        final String text;
+
+        Opinion(String text) {
+            this.text = text;
+        }
     }
 
     /** A linearization that is computed on demand. */

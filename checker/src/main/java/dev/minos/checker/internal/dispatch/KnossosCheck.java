@@ -5,10 +5,9 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
+import dev.minos.checker.KeyResult.Opinion;
 import dev.minos.checker.Limit;
 import dev.minos.checker.internal.knossos.Knossos;
-import dev.minos.checker.internal.knossos.Opinion;
-import dev.minos.checker.internal.knossos.Opinion.Kind;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
@@ -81,37 +80,38 @@ public final class KnossosCheck {
 
     /** @param answer null if Knossos ran out of time */
     static KeyResult judged(KeyResult ours, @Nullable Answer answer, boolean refusals, boolean alone) {
-        Kind kind = compared(ours.decision(), answer, refusals);
+        Opinion opinion = compared(ours.decision(), answer, refusals);
         KeyResult result = ours;
-        if (kind == Kind.DISAGREED) {
+        if (opinion == Opinion.DISAGREED) {
             String reason = "Knossos says that it is " + (answer == Answer.YES ? "linearizable" : "violated") + " and "
                     + ours.engine() + " that it is not; one of them is wrong, please report this history";
             result = unknown(ours.key(), ours.operations(), reason, null);
-        } else if (alone && !(kind == Kind.INCOMPARABLE && answer == Answer.YES && refusals)) {
+        } else if (alone && !(opinion == Opinion.INCOMPARABLE && answer == Answer.YES && refusals)) {
             result = alone(ours, answer == null ? Answer.UNKNOWN : answer);
         }
         return new KeyResult(
                 result.key(),
                 result.decision(),
                 result.operations(),
-                result.engine() + (!alone && kind == Kind.AGREED ? "+" + ENGINE : ""),
+                result.engine() + (!alone && opinion == Opinion.AGREED ? "+" + ENGINE : ""),
                 result.nanos(),
                 result.explainNanos(),
                 result.reason(),
-                new Opinion(kind, result.witness()),
+                result.witness(),
                 result.counterexample(),
-                result.limit());
+                result.limit(),
+                opinion);
     }
 
     /** Knossos does not look at refusals, so what it accepts may be violated by one. */
-    private static Kind compared(Decision ours, @Nullable Answer answer, boolean refusals) {
+    private static Opinion compared(Decision ours, @Nullable Answer answer, boolean refusals) {
         if (answer == null || answer == Answer.UNKNOWN) {
-            return answer == null ? Kind.OUT_OF_TIME : Kind.GAVE_UP;
+            return answer == null ? Opinion.OUT_OF_TIME : Opinion.GAVE_UP;
         }
         if (ours == (answer == Answer.YES ? Decision.LINEARIZABLE : Decision.VIOLATED)) {
-            return Kind.AGREED;
+            return Opinion.AGREED;
         }
-        return ours == Decision.UNKNOWN || answer == Answer.YES && refusals ? Kind.INCOMPARABLE : Kind.DISAGREED;
+        return ours == Decision.UNKNOWN || answer == Answer.YES && refusals ? Opinion.INCOMPARABLE : Opinion.DISAGREED;
     }
 
     /** A violation counts only with a counterexample, which is ours. */
