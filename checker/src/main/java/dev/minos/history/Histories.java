@@ -4,9 +4,7 @@ import com.fasterxml.jackson.core.json.PackageVersion;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.format.HistoryFile.Naming;
 import dev.minos.history.internal.guess.GuessingReader;
-import dev.minos.history.internal.write.EdnWriter;
 import dev.minos.history.internal.write.JsonlWriter;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -109,13 +107,6 @@ public final class Histories {
     public static void writeJsonl(History history, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             JsonlWriter.write(history, out);
-        }
-    }
-
-    /** Writes a history as Jepsen's {@code history.edn}; operations with keys as {@code [key value]}. */
-    public static void writeEdn(History history, Path file) throws IOException {
-        try (BufferedWriter out = Files.newBufferedWriter(file)) {
-            EdnWriter.write(history, out);
         }
     }
 }

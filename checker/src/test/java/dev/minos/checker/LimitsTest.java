@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.internal.budget.Budget;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.KeyDecider;
@@ -244,28 +243,6 @@ final class LimitsTest {
             assertEquals(engine == Engine.AUTO ? "linearizable" : "unknown", verdict.word());
             assertEquals(IntStream.rangeClosed(1, 20).boxed().toList(), counts);
         }
-    }
-
-    @Test
-    void thePublicBudgetThrowsThePublicException() {
-        Budget late = Budget.until(() -> 1, 0, 10);
-        assertEquals(
-                Limit.TIME.reason(),
-                assertThrows(Budget.Exceeded.class, late::look).limit());
-        assertThrows(Budget.Exceeded.class, Budget.unlimited().withSteps(0)::step);
-        assertThrows(Budget.Exceeded.class, () -> Budget.until(() -> 0, 1, 10).reserve(11));
-        History twice = History.builder()
-                .invoke(1, "write", "x", "a")
-                .invoke(2, "write", "x", "a")
-                .ok(1)
-                .ok(2)
-                .invoke(1, "read", "x")
-                .ok(1, "a")
-                .build();
-        KeyHistory key = new KeyHistories(twice, twice.byKey(), FailedCas.MISMATCH, Models.KV).of(0);
-        assertEquals(
-                Finding.Answer.YES, KeyDecision.decide(key, Budget.unlimited()).answer());
-        assertThrows(Budget.Exceeded.class, () -> KeyDecision.decide(key, late));
     }
 
     /** A violated key is violated whatever happens in the others. */

@@ -9,6 +9,7 @@ import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class ReadmeTest {
     void aHistoryChangesItsFormat() throws IOException {
         Path edn = directory.resolve("history.edn");
         Path jsonl = directory.resolve("history.jsonl");
-        Histories.writeEdn(Examples.written(), edn);
+        EdnWriter.write(Examples.written(), edn);
         Examples.convert(edn, jsonl);
         assertEquals("x", Histories.read(jsonl).operation(1).key());
     }

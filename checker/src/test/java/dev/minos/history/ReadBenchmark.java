@@ -1,6 +1,7 @@
 package dev.minos.history;
 
 import dev.minos.history.internal.format.BigHistory;
+import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public class ReadBenchmark {
         jsonl = Files.createTempFile("minos", ".jsonl");
         edn = Files.createTempFile("minos", ".edn");
         BigHistory.write(jsonl, operations, 100, 20, 0.1, 1);
-        Histories.writeEdn(Histories.read(jsonl), edn);
+        EdnWriter.write(Histories.read(jsonl), edn);
     }
 
     @TearDown

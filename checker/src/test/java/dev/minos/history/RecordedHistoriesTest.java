@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.RecordedHistories.Recorded;
+import dev.minos.history.internal.write.EdnWriter;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class RecordedHistoriesTest {
             Histories.writeJsonl(history, jsonl);
             assertSameOperations(history, Histories.read(jsonl), recorded);
             Path edn = directory.resolve("history.edn");
-            Histories.writeEdn(history, edn);
+            EdnWriter.write(history, edn);
             ReadOptions options = ReadOptions.detect().as(Format.JEPSEN_EDN);
             boolean keyed = history.keys().size() > 1;
             assertSameOperations(history, Histories.read(edn, keyed ? options.independent() : options), recorded);

@@ -28,6 +28,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CheckCommandTest {
+    private static final String INDEPENDENT_EDN = """
+            {:process 1, :type :invoke, :f :write, :value ["x" "a"]}
+            {:process 1, :type :ok, :f :write, :value ["x" "a"]}
+            {:process 2, :type :invoke, :f :read, :value ["x" nil]}
+            {:process 2, :type :ok, :f :read, :value ["x" "a"]}
+            """;
+
     @TempDir
     Path directory;
 
@@ -226,8 +233,10 @@ class CheckCommandTest {
     @Test
     void aForeignHistoryInWhichNothingHappenedIsLinearizableAndSaysSo() throws IOException {
         Path edn = directory.resolve("history.edn");
-        Histories.writeEdn(
-                History.builder().invoke(1, "write", "x", "v1").info(1).build(), edn);
+        Files.writeString(edn, """
+                {:process 1, :type :invoke, :f :write, :value ["x" "v1"]}
+                {:process 1, :type :info, :f :write, :value ["x" "v1"]}
+                """);
         assertEquals(0, check(edn.toString()));
         assertTrue(out.toString().contains("no operation is known to have happened"), out.toString());
     }
@@ -240,7 +249,7 @@ class CheckCommandTest {
         Files.writeString(run.resolve("faults.jsonl"), "{\"time\":1}\n");
         Files.writeString(run.resolve("nodes/n1/node.log"), "0\t:invoke\t:read\tnil\n");
         Path store = Files.createDirectories(directory.resolve("store/etcd"));
-        Histories.writeEdn(healthy().build(), store.resolve("history.edn"));
+        Files.writeString(store.resolve("history.edn"), INDEPENDENT_EDN);
         Files.writeString(store.resolve("jepsen.log"), "INFO  jepsen.util - 0\t:invoke\t:read\tnil\n");
         Path logs = Files.createDirectories(directory.resolve("logs"));
         Files.writeString(logs.resolve("a.log"), "INFO  jepsen.util - 0\t:invoke\t:read\tnil\n");
@@ -329,7 +338,7 @@ class CheckCommandTest {
     @Test
     void forgottenIndependentConvictsNobody() throws IOException {
         Path edn = directory.resolve("history.edn");
-        Histories.writeEdn(healthy().build(), edn);
+        Files.writeString(edn, INDEPENDENT_EDN);
         assertEquals(65, check(edn.toString()));
         assertTrue(err.toString().contains("--independent"), err.toString());
         assertEquals(0, check("--independent", edn.toString()));

@@ -277,9 +277,6 @@ class CheckModelsTest {
         file = directory.resolve("written.jsonl");
         Histories.writeJsonl(read, file);
         check(0, "--model", "counter-final");
-        file = directory.resolve("written.edn");
-        Histories.writeEdn(read, file);
-        check(0, "--model", "counter-final");
     }
 
     @Test

@@ -47,12 +47,7 @@ public record Sessions(List<Tally> guarantees) {
             int operations,
             int sessions,
             @Nullable Evidence evidence,
-            boolean tested) {
-        /** A guarantee that was tested. */
-        public Tally(Guarantee guarantee, int operations, int sessions, @Nullable Evidence evidence) {
-            this(guarantee, operations, sessions, evidence, true);
-        }
-    }
+            boolean tested) {}
 
     /** The violations of that guarantee. */
     public Tally of(Guarantee guarantee) {

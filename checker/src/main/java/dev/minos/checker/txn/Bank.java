@@ -37,11 +37,6 @@ public final class Bank {
         public Options withTotal(long known) {
             return new Options(known, negativeBalances);
         }
-
-        /** The same with negative balances allowed. */
-        public Options withNegativeBalances() {
-            return new Options(total, true);
-        }
     }
 
     private Bank() {}

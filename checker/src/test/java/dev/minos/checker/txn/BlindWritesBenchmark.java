@@ -3,6 +3,7 @@ package dev.minos.checker.txn;
 import dev.minos.checker.Validity;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
+import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public final class BlindWritesBenchmark {
         Path[] files = new Path[models.length];
         for (int i = 0; i < models.length; i++) {
             files[i] = directory.resolve(models[i].text() + "-" + level.text() + "-" + overlap + ".edn");
-            Histories.writeEdn(OverlappingHistory.of(models[i], level, 10_000, 100, overlap, 4, 1), files[i]);
+            EdnWriter.write(OverlappingHistory.of(models[i], level, 10_000, 100, overlap, 4, 1), files[i]);
         }
         double[][] checking = new double[models.length][ROUNDS];
         double[][] total = new double[models.length][ROUNDS];

@@ -1,9 +1,9 @@
 package dev.minos.checker.txn;
 
 import dev.minos.history.EdnText;
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public final class SimulatedStore {
                 args[0].equals("list-append") ? TransactionModel.LIST_APPEND : TransactionModel.RW_REGISTER;
         History history =
                 run(model, IsolationLevel.named(args[1]), Integer.parseInt(args[2]), Integer.parseInt(args[3]), 1);
-        Histories.writeEdn(history, Path.of(args[4]));
+        EdnWriter.write(history, Path.of(args[4]));
     }
 
     /** @param level one of {@link IsolationLevel#decided} */

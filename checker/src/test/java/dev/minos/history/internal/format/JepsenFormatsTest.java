@@ -16,6 +16,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.edn.EdnReader;
+import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -213,7 +214,7 @@ class JepsenFormatsTest {
                 .info(2, "connection reset")
                 .build();
         Path file = directory.resolve("history.edn");
-        Histories.writeEdn(history, file);
+        EdnWriter.write(history, file);
         History back = Histories.read(file, ReadOptions.detect().independent());
         for (int i = 0; i < history.size(); i++) {
             assertEquals(history.operation(i), back.operation(i));

@@ -6,6 +6,8 @@ import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.edn.Edn;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,14 @@ public final class EdnWriter implements EventOrder.Visitor {
         this.out = out;
     }
 
-    public static void write(History history, Writer out) throws IOException {
+    /** Operations with keys are written as {@code [key value]}. */
+    public static void write(History history, Path file) throws IOException {
+        try (Writer out = Files.newBufferedWriter(file)) {
+            write(history, out);
+        }
+    }
+
+    private static void write(History history, Writer out) throws IOException {
         EdnWriter writer = new EdnWriter(history, out);
         new EventOrder(history).forEach(writer);
         out.flush();
