@@ -14,11 +14,6 @@ import java.util.Set;
  *     earlier episodes
  */
 record Forms(Candidate whole, int suspects, List<Set<Widening>> widenings, List<Candidate> lastResorts) {
-    /** For a plan of which nothing else is known. */
-    static Forms of(Candidate whole) {
-        return new Forms(whole, whole.size(), List.of(Set.of()), List.of());
-    }
-
     /** The faults nearest to the evidence. */
     Candidate cut() {
         return whole.nearest(suspects);

@@ -48,12 +48,6 @@ record Originals(
     /** Stands for the final checks between two episodes. */
     private static final Duration RECOVERY = Duration.ofSeconds(2);
 
-    static Originals of(Scenario replay, long seed) {
-        Candidate all = faults(replay).readable();
-        return new Originals(
-                replay, seed, Forms.of(all), all, List.of(), replay.timing().settleWithin(), Widening.Recorded.NOTHING);
-    }
-
     /** @param mayDelay whether the user has allowed delays as faults */
     static Originals of(RunDirectory run, FailureKind kind, boolean hasLeader, boolean mayDelay) throws IOException {
         Replay recorded = Replay.of(run);

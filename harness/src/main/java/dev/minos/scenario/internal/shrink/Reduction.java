@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * Then it removes ever smaller blocks, as ddmin does (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
  * Input", 2002, section 3), until no single fault can be removed.
  */
-public final class Reduction {
+final class Reduction {
     private static final int MOST_SUSPECTS = 20;
     private static final int MOST_CHAINS = 3;
 
@@ -33,36 +33,11 @@ public final class Reduction {
         boolean fails(Candidate candidate) throws IOException, InterruptedException, Trials.Stopped;
     }
 
-    /** Runs a plan. */
-    public interface PlanTrial {
-        boolean fails(Plan plan) throws IOException, InterruptedException;
-    }
-
     /** @param round how long the start really takes. A step whose replacement is removed need not last longer */
     Reduction(Candidate start, Duration round, Oracle oracle) {
         this.longestHold = Onset.enoughFor(round);
         this.oracle = oracle;
         chain.add(start);
-    }
-
-    /** The smallest failing plan, for a trial that decides by itself how long a run is and how often it is made. */
-    public static Plan smallest(Plan failing, PlanTrial trial) throws IOException, InterruptedException {
-        Set<Plan> rejected = new HashSet<>();
-        Reduction reduction = new Reduction(new Candidate(failing, Duration.ZERO), failing.length(), candidate -> {
-            boolean fails = !rejected.contains(candidate.plan()) && trial.fails(candidate.plan());
-            if (!fails) {
-                rejected.add(candidate.plan());
-            }
-            return fails;
-        });
-        try {
-            reduction.guess(failing.steps().size());
-            reduction.remove();
-            reduction.shorten(0);
-        } catch (Trials.Stopped e) {
-            throw new IllegalStateException("only trials on clusters are stopped", e);
-        }
-        return reduction.current().plan();
     }
 
     List<Candidate> chain() {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a failure recur on fresh clusters, and shrinks it. {@link #replay}, {@link #confirm} and {@link #shrink} belong to one
+ * Makes a failure recur on fresh clusters, and shrinks it. {@link #confirm} and {@link #shrink} belong to one
  * thread and leave no cluster running; {@link #interrupt} may come from any, and ends them with the best result so far.
  */
 public final class Reproducer {
@@ -59,16 +59,7 @@ public final class Reproducer {
         }
     }
 
-    private interface Work {
-        Shrinking.Result on(Shrinking shrinking) throws IOException, InterruptedException;
-    }
-
-    /** For a run of which only the faults are known. */
-    public Reproducer(Scenario replay, long seed, Sought sought, Workplace place) {
-        this(Originals.of(replay, seed), sought, place);
-    }
-
-    private Reproducer(Originals originals, Sought sought, Workplace place) {
+    Reproducer(Originals originals, Sought sought, Workplace place) {
         this.originals = originals;
         this.sought = sought;
         ScenarioRun.Setup setup = place.setup();
@@ -114,34 +105,20 @@ public final class Reproducer {
     }
 
     /**
-     * Replays the scenario as it is.
-     *
-     * @throws IOException if not even one run could be made
-     */
-    public Reproduction replay(Budget budget) throws IOException, InterruptedException {
-        return within(budget, 0, originals.scenario().name(), shrinking -> shrinking.replay(originals.untried()));
-    }
-
-    /**
      * A scenario that reproduces the failure often; at worst the original, with a rate of zero.
      *
      * @throws IOException if not even one run could be made
      */
     public Reproduction confirm(Budget budget) throws IOException, InterruptedException {
-        return within(budget, 0, originals.scenario().name(), shrinking -> shrinking.reproduce(originals.forms()));
+        return within(budget, 0, originals.scenario().name());
     }
 
     /** The same, but as small as the budget allows. */
     public Reproduction shrink(Budget budget) throws IOException, InterruptedException {
-        return within(
-                budget,
-                budget.candidates(),
-                originals.scenario().name() + "-shrunk",
-                shrinking -> shrinking.reproduce(originals.forms()));
+        return within(budget, budget.candidates(), originals.scenario().name() + "-shrunk");
     }
 
-    private Reproduction within(Budget budget, int candidates, String name, Work work)
-            throws IOException, InterruptedException {
+    private Reproduction within(Budget budget, int candidates, String name) throws IOException, InterruptedException {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Threads.named("shrink-budget"));
         try (ClusterTrials trials = new ClusterTrials(candidate -> scenario(name, candidate), sought, place, budget)) {
             current = trials;
@@ -157,7 +134,7 @@ public final class Reproducer {
                         () -> trials.limitFinalChecks(originals.patience()), 1, 1, TimeUnit.SECONDS);
             }
             Shrinking shrinking = new Shrinking(trials, budget.replays(), candidates);
-            Shrinking.Result result = work.on(shrinking);
+            Shrinking.Result result = shrinking.reproduce(originals.forms());
             return new Reproduction(
                     scenario(
                             name,

@@ -45,17 +45,6 @@ final class Shrinking {
         return known().anyMatch(candidate -> candidate.size() == 0);
     }
 
-    /** Replays a candidate as it is. */
-    Result replay(Candidate candidate) throws IOException, InterruptedException {
-        try {
-            runs.complete(candidate, replays);
-        } catch (Trials.Stopped e) {
-            // The replays so far give the rate.
-        }
-        return new Result(
-                candidate, runs.rate(candidate), false, runs.rate(candidate).failed() > 0);
-    }
-
     Result reproduce(Forms forms) throws IOException, InterruptedException {
         try {
             Candidate likely = repeating.best(forms);

@@ -61,9 +61,7 @@ enum Widening {
      * @param earlierWrites how many its cluster had acknowledged before it
      * @param stepTime the mean time of its steps up to the violation
      */
-    record Recorded(long earlierWrites, Duration stepTime) {
-        static final Recorded NOTHING = new Recorded(0, Duration.ZERO);
-    }
+    record Recorded(long earlierWrites, Duration stepTime) {}
 
     private static final int KEYS = 500;
     private static final LinkFault DELAY = (LinkFault) Fault.parse("slow all>all 20ms");

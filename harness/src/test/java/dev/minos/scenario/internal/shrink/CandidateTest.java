@@ -28,7 +28,7 @@ final class CandidateTest {
 
     @Test
     void aChainShrinksToTheStepsThatAreNeeded() throws Exception {
-        Originals originals = Originals.of(
+        Originals originals = FaultsOnly.of(
                 episode("5s +1s pause follower-2", "then 20ms " + KILL, AGAIN, "then 0s +1s isolate others"), 1);
         Candidate whole = originals.forms().whole();
         Reduction reduction = new Reduction(whole, whole.time(), candidate -> {
@@ -87,7 +87,7 @@ final class CandidateTest {
 
     @Test
     void aCandidateWithoutFaultsHasNoWideningThatNeedsOne() {
-        Candidate widened = Originals.of(episode("1s " + KILL), 1).untried().widened(EnumSet.allOf(Widening.class));
+        Candidate widened = FaultsOnly.of(episode("1s " + KILL), 1).untried().widened(EnumSet.allOf(Widening.class));
         assertEquals(EnumSet.allOf(Widening.class), widened.widenings());
         assertEquals(
                 EnumSet.of(Widening.EARLIER_WRITES),
@@ -96,7 +96,7 @@ final class CandidateTest {
 
     @Test
     void aWidenedScenarioSurvivesItsFile() {
-        Originals originals = Originals.of(episode("1s " + KILL, AGAIN), 1);
+        Originals originals = FaultsOnly.of(episode("1s " + KILL, AGAIN), 1);
         Scenario widened = originals.with(
                 "wide",
                 originals.untried().widened(EnumSet.allOf(Widening.class)).inRounds(7));

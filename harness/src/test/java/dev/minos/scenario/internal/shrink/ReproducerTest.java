@@ -78,8 +78,7 @@ final class ReproducerTest {
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
         ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (scenario, run) -> new Store(), silent);
         Reproducer reproducer = new Reproducer(
-                ScenarioFile.read(file),
-                1,
+                FaultsOnly.of(ScenarioFile.read(file), 1),
                 new Sought(Set.of(), false, null, run -> run.operations() > 0),
                 new Reproducer.Workplace(setup, directory.resolve("runs"), line -> {}));
 

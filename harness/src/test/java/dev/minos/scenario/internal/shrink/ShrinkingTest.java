@@ -110,14 +110,15 @@ final class ShrinkingTest {
         Shrinking confirming = new Shrinking(always, 3, 0);
         assertEquals(
                 Candidate.NO_FAULT,
-                confirming.reproduce(Forms.of(isolations(3))).candidate());
+                confirming.reproduce(FaultsOnly.forms(isolations(3))).candidate());
         assertTrue(confirming.failsWithoutFaults());
         assertEquals(Candidate.NO_FAULT, shrink(3, always).candidate());
         assertEquals(Set.of(0), Set.copyOf(sizes));
 
         Shrinking needingOne = new Shrinking(new Clusters(1, (candidate, leader) -> candidate.size() > 0), 3, 0);
         assertEquals(
-                isolations(3), needingOne.reproduce(Forms.of(isolations(3))).candidate());
+                isolations(3),
+                needingOne.reproduce(FaultsOnly.forms(isolations(3))).candidate());
         assertFalse(needingOne.failsWithoutFaults());
     }
 
@@ -199,7 +200,7 @@ final class ShrinkingTest {
             });
             Candidate damage = new Candidate(Plan.parse(List.of("0s +100ms " + fault)), Duration.ZERO);
             rounds.add(new Shrinking(rare, 3, 10)
-                    .reproduce(Forms.of(damage))
+                    .reproduce(FaultsOnly.forms(damage))
                     .candidate()
                     .rounds());
             assertEquals(Set.of(1), rounds);
@@ -241,7 +242,7 @@ final class ShrinkingTest {
             }
         };
         Plan plan = Plan.parse(List.of("0s +17s on write: isolate it", "instead 0s +1s on new-leader: isolate it"));
-        new Shrinking(trials, 3, 0).reproduce(Forms.of(new Candidate(plan, Duration.ZERO)));
+        new Shrinking(trials, 3, 0).reproduce(FaultsOnly.forms(new Candidate(plan, Duration.ZERO)));
         assertEquals(List.of(1, 8), rounds.stream().distinct().toList());
     }
 
@@ -259,7 +260,7 @@ final class ShrinkingTest {
         needingBoth.round = Duration.ofSeconds(2);
 
         Candidate result = new Shrinking(needingBoth, 3, 10)
-                .reproduce(Forms.of(new Candidate(plan, Duration.ZERO)))
+                .reproduce(FaultsOnly.forms(new Candidate(plan, Duration.ZERO)))
                 .candidate();
 
         assertEquals(4, Collections.max(alone).toSeconds());
@@ -376,7 +377,7 @@ final class ShrinkingTest {
     }
 
     private static Shrinking.Result shrink(int size, Trials trials) throws Exception {
-        return new Shrinking(trials, 3, 1000).reproduce(Forms.of(isolations(size)));
+        return new Shrinking(trials, 3, 1000).reproduce(FaultsOnly.forms(isolations(size)));
     }
 
     private static Candidate isolations(int size) {
