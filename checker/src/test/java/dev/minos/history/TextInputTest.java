@@ -108,6 +108,10 @@ class TextInputTest extends HistoryFileFixture {
             assertEquals(lineOfValue(format), e.line());
             assertTrue(e.problem().contains("iconv"), e.problem());
         }
+        assertRefused(
+                new String(text.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.ISO_8859_1),
+                1,
+                "iconv -f UTF-16LE");
         assertEquals("\uFFFD", read(text(format, "\"\uFFFD\"")).operation(1).argument());
     }
 

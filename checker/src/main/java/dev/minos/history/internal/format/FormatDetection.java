@@ -55,7 +55,7 @@ public final class FormatDetection {
         if (sample.isBlank()) {
             return Format.JSONL;
         }
-        if (isPorcupineOperation()) {
+        if (isPorcupineOperation() || isBinary()) {
             return null;
         }
         if (JSON_OBJECT.matcher(sample).lookingAt()) {
@@ -149,7 +149,8 @@ public final class FormatDetection {
         }
         String unknown = "unrecognized history format; expected one of " + labels();
         if (sample.indexOf('\0') >= 0) {
-            return unknown + " (it is binary, or UTF-16 without a byte order mark)";
+            return unknown + "; it is binary, or UTF-16 without a byte order mark, which 'iconv -f UTF-16"
+                    + (sample.charAt(0) == 0 ? "BE" : "LE") + " -t UTF-8 FILE > NEW' converts";
         }
         return Lookalikes.orElse(sample.lines().findFirst().orElse(""), unknown);
     }
@@ -157,6 +158,11 @@ public final class FormatDetection {
     /** The format in which {@code --field} reads the file. */
     public Format closestFormat() {
         return Objects.requireNonNullElse(format(), isPorcupineOperation() ? Format.JSON : Format.CSV);
+    }
+
+    /** No format has a zero this early. A later one may be what a power loss left. */
+    private boolean isBinary() {
+        return sample.length() > 2 && sample.charAt(1) == 0 && sample.charAt(2) != 0;
     }
 
     private boolean isPorcupineOperation() {
