@@ -1,5 +1,7 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 
 /** One of the store's own operations, by the name that its system file gives it: {@code admin compact leader}. */

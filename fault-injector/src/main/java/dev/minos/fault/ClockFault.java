@@ -1,6 +1,9 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.ClockEffect;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Warp;
 import java.util.List;
 
 /** Clock skew in the processes of some nodes: {@code clock n3 +5s}, {@code clock n3 drift -2%}. */

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.language.DiskTrouble;
 import dev.minos.fault.internal.support.DiskSteps;
 import java.io.IOException;
 import java.nio.file.Path;

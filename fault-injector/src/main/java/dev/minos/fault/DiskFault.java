@@ -1,6 +1,8 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.DiskEffect;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DiskFault(
         Verb verb, Target target, String glob, @Nullable Long seed) implements Fault {
-    static final String ANY_FILE = "**";
+    public static final String ANY_FILE = "**";
 
     private static final Pattern GLOB = Pattern.compile("[^\\s|]+");
 

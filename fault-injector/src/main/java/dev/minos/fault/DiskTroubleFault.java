@@ -2,6 +2,9 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.DiskTroubleEffect;
 import dev.minos.fault.internal.effect.StepErrorEffect;
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 
 /** Degraded disks: {@code disk-error n1 write 20%}, {@code disk-full n2}, {@code slow-fsync n3 200ms}. */

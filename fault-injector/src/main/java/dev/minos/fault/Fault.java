@@ -1,8 +1,11 @@
 package dev.minos.fault;
 
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.FaultParser;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.FaultParser;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.LinkPattern;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -1,6 +1,10 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.FlakyEffect;
+import dev.minos.fault.internal.language.LinkPattern;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.List;
 

@@ -9,7 +9,6 @@ public final class Injection implements AutoCloseable {
     private final FaultLog.Entry entry;
     private final @Nullable Effect effect;
     private boolean open;
-    /** Whether it was healed after it had met something. */
     volatile boolean wasEffective;
 
     Injection(Injector injector, FaultLog.Entry entry, @Nullable Effect effect) {
@@ -17,6 +16,11 @@ public final class Injection implements AutoCloseable {
         this.entry = entry;
         this.effect = effect;
         this.open = effect != null;
+    }
+
+    /** Whether it was healed after it had met something. */
+    public boolean wasEffective() {
+        return wasEffective;
     }
 
     /** The id that ties the lines of the log together. */

@@ -3,8 +3,12 @@ package dev.minos.fault;
 import dev.minos.fault.internal.effect.JointEvidence;
 import dev.minos.fault.internal.effect.KilledNodes;
 import dev.minos.fault.internal.effect.SupersededException;
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Services;
 import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.fault.internal.plan.Events;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -63,24 +67,24 @@ public final class Injector implements AutoCloseable {
         events = source;
     }
 
-    void awaitRestarts() {
+    public void awaitRestarts() {
         supervisor.catchUp();
     }
 
-    List<String> nodes() {
+    public List<String> nodes() {
         return cluster.nodes();
     }
 
-    boolean areAllNodesDown() {
+    public boolean areAllNodesDown() {
         return supervisor.areAllNodesDown();
     }
 
-    Events events() {
+    public Events events() {
         return events;
     }
 
     /** The time on the log's clock. */
-    long nanos() {
+    public long nanos() {
         return log.nanos();
     }
 
@@ -103,7 +107,8 @@ public final class Injector implements AutoCloseable {
      * @param named the nodes of the events that the fault follows, the latest first
      * @param struck runs when the fault is in place, before it is verified
      */
-    Injection inject(Fault intent, Random chance, List<String> named, FaultLog.@Nullable Armed armed, Runnable struck) {
+    public Injection inject(
+            Fault intent, Random chance, List<String> named, FaultLog.@Nullable Armed armed, Runnable struck) {
 
         int id = ids.incrementAndGet();
         events.injecting(intent);
@@ -135,7 +140,7 @@ public final class Injector implements AutoCloseable {
     }
 
     /** Leaves a fault out, and logs why. */
-    void skip(Fault intent, String reason, FaultLog.@Nullable Armed armed) {
+    public void skip(Fault intent, String reason, FaultLog.@Nullable Armed armed) {
         skipped(ids.incrementAndGet(), intent, intent, reason, armed);
     }
 

@@ -1,7 +1,11 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.LinkEffect;
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Grudges;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Services;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trouble;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

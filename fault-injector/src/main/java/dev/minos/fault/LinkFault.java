@@ -2,6 +2,10 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.LinkEffect;
 import dev.minos.fault.internal.effect.PacketEffect;
+import dev.minos.fault.internal.language.LinkPattern;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trouble;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;

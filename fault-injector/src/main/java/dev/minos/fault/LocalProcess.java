@@ -4,9 +4,14 @@ import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.GracefulStop;
+import dev.minos.fault.internal.process.Limits;
 import dev.minos.fault.internal.process.LocalClock;
 import dev.minos.fault.internal.process.SharedMemory;
+import dev.minos.fault.internal.process.StrobeScript;
+import dev.minos.fault.internal.support.Proc;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Tools;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +72,7 @@ public final class LocalProcess implements NodeProcess {
         return this;
     }
 
-    ProcessGuard guard() {
+    public ProcessGuard guard() {
         return guard;
     }
 
@@ -83,7 +88,7 @@ public final class LocalProcess implements NodeProcess {
     }
 
     /** All threads of the process and its descendants. */
-    List<Integer> threads() {
+    public List<Integer> threads() {
         return family().stream().flatMap(pid -> Proc.threads(pid).stream()).toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.language.Trouble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -8,7 +8,7 @@ public final class NoSuchNodeException extends CannotInjectException {
 
     private final String node;
 
-    NoSuchNodeException(String node, List<String> nodes) {
+    public NoSuchNodeException(String node, List<String> nodes) {
         super("there is no node " + node + " among " + nodes);
         this.node = node;
     }

@@ -1,6 +1,10 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.LinkEffect;
+import dev.minos.fault.internal.language.Grudges;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trouble;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

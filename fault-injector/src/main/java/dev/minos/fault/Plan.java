@@ -2,7 +2,10 @@ package dev.minos.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.support.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

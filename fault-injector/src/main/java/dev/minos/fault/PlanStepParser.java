@@ -1,5 +1,7 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.support.Durations;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,8 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.PowerEffect;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

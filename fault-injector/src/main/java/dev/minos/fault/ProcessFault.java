@@ -1,6 +1,8 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.ProcessEffect;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.fault.internal.support.Builds;
 import java.util.List;
 import java.util.Locale;

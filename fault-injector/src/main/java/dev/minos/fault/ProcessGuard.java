@@ -2,7 +2,9 @@ package dev.minos.fault;
 
 import dev.minos.fault.internal.support.Bundled;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Proc;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -112,7 +114,7 @@ public final class ProcessGuard implements AutoCloseable {
     }
 
     /** An empty directory that is to be removed at the end, if it is still there; its path has no blanks. */
-    synchronized void removeAtEnd(Path directory) throws IOException {
+    public synchronized void removeAtEnd(Path directory) throws IOException {
         directories.add(directory);
         tell("d " + directory);
     }

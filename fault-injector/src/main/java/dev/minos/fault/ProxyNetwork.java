@@ -1,5 +1,8 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.language.Grudges;
+import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.proxy.BurstProbe;
 import dev.minos.fault.internal.proxy.LinkState;
 import dev.minos.fault.internal.proxy.Prober;
 import dev.minos.fault.internal.proxy.Route;

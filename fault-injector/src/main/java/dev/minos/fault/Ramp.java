@@ -1,6 +1,11 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.RampEffect;
+import dev.minos.fault.internal.language.LinkPattern;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.ScarcityEffect;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 
 /** Resource limits on nodes: {@code nice n3 19}, {@code cpu n3 20%}, {@code memory n3 64MB}. */

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,8 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.language.Grudges;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,9 @@
 package dev.minos.fault;
 
 import dev.minos.fault.internal.effect.StrobeEffect;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.List;
 

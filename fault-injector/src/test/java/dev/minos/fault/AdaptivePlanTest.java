@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Trigger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,8 @@ package dev.minos.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.internal.disk.VolatileDisk;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;

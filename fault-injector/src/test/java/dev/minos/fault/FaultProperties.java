@@ -2,6 +2,12 @@ package dev.minos.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.LinkPattern;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.language.Warp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

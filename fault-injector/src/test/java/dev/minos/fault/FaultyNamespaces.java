@@ -1,9 +1,10 @@
 package dev.minos.fault;
 
-import dev.minos.fault.disk.VolatileDisk;
-import dev.minos.fault.namespace.Carrier;
-import dev.minos.fault.namespace.NamespaceNetwork;
-import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.fault.internal.disk.VolatileDisk;
+import dev.minos.fault.internal.namespace.Carrier;
+import dev.minos.fault.internal.namespace.NamespaceNetwork;
+import dev.minos.fault.internal.namespace.NamespaceTestbed;
+import dev.minos.fault.internal.plan.PlanRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.minos.fault;
 
+import dev.minos.fault.internal.plan.PlanRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

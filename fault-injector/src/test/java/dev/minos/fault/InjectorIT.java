@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.internal.effect.ThrottleEvidence;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

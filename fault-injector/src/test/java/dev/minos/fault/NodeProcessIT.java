@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.support.Proc;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

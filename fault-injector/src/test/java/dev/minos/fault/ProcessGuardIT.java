@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.support.Proc;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.BufferedReader;

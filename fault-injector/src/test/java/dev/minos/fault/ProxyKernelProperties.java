@@ -2,6 +2,7 @@ package dev.minos.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.fault.internal.language.Trouble;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.testing.Await;
 import dev.minos.testing.RefusingPort;
 import java.io.IOException;

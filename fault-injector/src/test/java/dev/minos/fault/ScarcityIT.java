@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.fault.internal.process.Limits;
+import dev.minos.fault.internal.process.StrobeLimit;
+import dev.minos.fault.internal.support.Proc;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,9 @@ package dev.minos.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Services;
+import dev.minos.fault.internal.language.Target;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -54,7 +54,7 @@ public final class ShellCluster implements Cluster, AutoCloseable {
                 root, IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList());
     }
 
-    void leader(@Nullable String node) {
+    public void leader(@Nullable String node) {
         leader = node;
     }
 

@@ -9,6 +9,7 @@ import dev.minos.fault.internal.life.ExitRule.Verdict;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

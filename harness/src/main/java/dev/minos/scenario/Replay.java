@@ -1,9 +1,9 @@
 package dev.minos.scenario;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Targets;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.result.RecordedRun;

@@ -1,6 +1,6 @@
 package dev.minos.scenario;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.internal.file.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

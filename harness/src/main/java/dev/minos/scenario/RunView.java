@@ -3,7 +3,7 @@ package dev.minos.scenario;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.scenario.internal.client.Meter;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.run.LiveRun;

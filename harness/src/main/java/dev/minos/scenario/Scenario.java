@@ -1,10 +1,10 @@
 package dev.minos.scenario;
 
-import dev.minos.fault.Durations;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.verdict.TrafficKinds;

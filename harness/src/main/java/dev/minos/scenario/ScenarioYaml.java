@@ -1,6 +1,6 @@
 package dev.minos.scenario;
 
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import java.time.Duration;

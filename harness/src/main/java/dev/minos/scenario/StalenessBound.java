@@ -1,6 +1,6 @@
 package dev.minos.scenario;
 
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

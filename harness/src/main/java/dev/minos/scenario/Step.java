@@ -1,7 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.Schedules;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

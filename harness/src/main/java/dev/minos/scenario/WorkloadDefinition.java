@@ -2,7 +2,7 @@ package dev.minos.scenario;
 
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Linearizability;
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.History;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;

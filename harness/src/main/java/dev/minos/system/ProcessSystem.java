@@ -2,10 +2,10 @@ package dev.minos.system;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Disk;
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
+import dev.minos.fault.internal.language.DiskTrouble;
 import dev.minos.fault.internal.support.InParallel;
 import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.host.NodeHosts;

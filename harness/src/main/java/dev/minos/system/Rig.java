@@ -1,8 +1,8 @@
 package dev.minos.system;
 
 import dev.minos.fault.Need;
-import dev.minos.fault.namespace.Carrier;
-import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.fault.internal.namespace.Carrier;
+import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.system.hosts.HostsFile;
 import java.nio.file.Path;
 import java.util.Set;

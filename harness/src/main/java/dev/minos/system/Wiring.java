@@ -2,12 +2,12 @@ package dev.minos.system;
 
 import dev.minos.fault.Network;
 import dev.minos.fault.ProxyNetwork;
+import dev.minos.fault.internal.linux.Interface;
+import dev.minos.fault.internal.namespace.Carrier;
+import dev.minos.fault.internal.namespace.NamespaceNetwork;
+import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.fault.internal.process.SharedMemory;
 import dev.minos.fault.internal.support.ForEach;
-import dev.minos.fault.linux.Interface;
-import dev.minos.fault.namespace.Carrier;
-import dev.minos.fault.namespace.NamespaceNetwork;
-import dev.minos.fault.namespace.NamespaceTestbed;
 import dev.minos.system.hosts.HostsFile;
 import dev.minos.system.internal.host.LocalHosts;
 import dev.minos.system.internal.host.NodeHosts;

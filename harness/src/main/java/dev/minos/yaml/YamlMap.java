@@ -1,6 +1,6 @@
 package dev.minos.yaml;
 
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.MisbehavingStore.Misbehaviour;
 import dev.minos.scenario.internal.client.OtherReads;
 import dev.minos.scenario.internal.reuse.WarmCluster;

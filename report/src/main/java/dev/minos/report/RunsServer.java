@@ -1,6 +1,6 @@
 package dev.minos.report;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.report.internal.data.RunDirectories;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;

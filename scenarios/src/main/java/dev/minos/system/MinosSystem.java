@@ -1,8 +1,8 @@
 package dev.minos.system;
 
 import dev.minos.fault.RaftControl;
-import dev.minos.fault.Trees;
 import dev.minos.fault.internal.support.Builds;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.kv.store.StoreLimits;
 import dev.minos.system.internal.minos.FoundingOrders;
 import dev.minos.system.internal.minos.Memory;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minos.JvmUnderTest;
-import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.kv.NodeMain;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;

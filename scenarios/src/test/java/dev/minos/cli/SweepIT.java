@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.minos.fault.Tools;
-import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.internal.disk.VolatileDisk;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.system.Capability;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.ReadMode;

@@ -2,8 +2,8 @@ package dev.minos.fault.ssh;
 
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Rules;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Rules;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.fault.internal.support.Names;
 import dev.minos.fault.ssh.internal.Filtering;
 import dev.minos.fault.ssh.internal.Firewall;

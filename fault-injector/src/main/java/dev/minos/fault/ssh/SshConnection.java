@@ -169,12 +169,12 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /** A command on the host that receives lines while the connection is open. */
-    interface Listener {
+    public interface Listener {
         void tell(String line) throws IOException;
     }
 
     /** Starts a shell command that reads lines; it ends with the connection. Safe for use by many threads. */
-    Listener listener(String command) throws IOException {
+    public Listener listener(String command) throws IOException {
         OutputStream lines = channel(command).getInvertedIn();
         return line -> {
             synchronized (lines) {
@@ -185,7 +185,7 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /** Starts a shell command that responds to each line with a line; it ends with the connection. */
-    RemoteShell converse(String command) throws IOException {
+    public RemoteShell converse(String command) throws IOException {
         return new RemoteShell(host.node(), channel(command));
     }
 
@@ -228,12 +228,12 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /** Kills this process group when the connection ends. */
-    void guard(long group) throws IOException {
+    public void guard(long group) throws IOException {
         tell("+ " + group);
     }
 
     /** Releases a process group that has exited, since its id may be reused. */
-    void forget(long group) throws IOException {
+    public void forget(long group) throws IOException {
         tell("- " + group);
     }
 

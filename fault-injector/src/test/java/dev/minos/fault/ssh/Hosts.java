@@ -1,7 +1,7 @@
 package dev.minos.fault.ssh;
 
-import dev.minos.fault.Tools;
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Tools;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -121,13 +121,13 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Puts a shell script before the program of this name on every host; it finds the real one with {@code real}. */
-    void fake(String program, String script) throws IOException {
+    public void fake(String program, String script) throws IOException {
         Path file = Files.createDirectories(directory.resolve("bin")).resolve(program);
         Files.writeString(file, "#!/bin/sh\nreal() { PATH=" + SYSTEM_PATH + " " + program + " \"$@\"; }\n" + script);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    void removeFakes() throws IOException {
+    public void removeFakes() throws IOException {
         Trees.remove(directory.resolve("bin"));
     }
 
@@ -135,11 +135,11 @@ public final class Hosts implements AutoCloseable {
         return "10.213." + subnet / 32 + "." + (subnet % 32 * 8 + number + 1);
     }
 
-    RemoteHost host(int number) throws IOException {
+    public RemoteHost host(int number) throws IOException {
         return host(number, "key", "known_hosts");
     }
 
-    RemoteHost host(int number, String key, String knownHosts) throws IOException {
+    public RemoteHost host(int number, String key, String knownHosts) throws IOException {
         return new RemoteHost(
                 "n" + number,
                 new RemoteHost.Endpoint(address(number), PORT),
@@ -194,7 +194,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Ends what serves the connections to a host, as a broken line would: nobody says goodbye. */
-    void sever(int number) {
+    public void sever(int number) {
         daemons.get(number - 1).children().forEach(ProcessHandle::destroyForcibly);
     }
 

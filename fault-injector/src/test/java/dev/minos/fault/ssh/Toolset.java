@@ -2,7 +2,7 @@ package dev.minos.fault.ssh;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

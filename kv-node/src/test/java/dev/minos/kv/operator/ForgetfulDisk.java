@@ -2,9 +2,9 @@ package dev.minos.kv.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minos.fault.disk.DiskServer;
-import dev.minos.fault.disk.RemoteDisk;
-import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.internal.disk.DiskServer;
+import dev.minos.fault.internal.disk.RemoteDisk;
+import dev.minos.fault.internal.disk.VolatileDisk;
 import dev.minos.testing.Await;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Need;
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;

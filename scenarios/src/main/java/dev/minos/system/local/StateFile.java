@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.minos.fault.Proc;
+import dev.minos.fault.internal.support.Proc;
 import dev.minos.fault.ssh.SshConnection;
 import java.io.IOException;
 import java.io.InputStream;

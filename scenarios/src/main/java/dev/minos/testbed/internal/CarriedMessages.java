@@ -1,13 +1,13 @@
 package dev.minos.testbed.internal;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.Scope;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Mechanism;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;

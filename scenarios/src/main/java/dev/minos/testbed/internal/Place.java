@@ -2,7 +2,7 @@ package dev.minos.testbed.internal;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Services;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;

@@ -1,8 +1,8 @@
 package dev.minos.testbed.internal;
 
 import dev.minos.fault.Need;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Suite;
 import dev.minos.system.SystemFactory;

@@ -3,7 +3,7 @@ package dev.minos.testbed.internal;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;

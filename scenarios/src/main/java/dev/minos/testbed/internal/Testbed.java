@@ -1,6 +1,6 @@
 package dev.minos.testbed.internal;
 
-import dev.minos.fault.namespace.NamespaceTestbed;
+import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Fitting;

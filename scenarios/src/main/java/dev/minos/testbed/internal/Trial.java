@@ -2,7 +2,7 @@ package dev.minos.testbed.internal;
 
 import static dev.minos.system.internal.compose.Roles.where;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.system.Capability;
 import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.compose.Engine;

@@ -1,6 +1,6 @@
 package dev.minos.testbed.internal;
 
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;

@@ -3,7 +3,7 @@ package dev.minos.scenario.matrix;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;

@@ -1,7 +1,7 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.Need;
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.minos.search.internal;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;

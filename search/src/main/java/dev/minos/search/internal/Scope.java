@@ -1,15 +1,15 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.machine.Machine;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.language.Trigger.Event;
+import dev.minos.fault.internal.machine.Machine;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.Data;

@@ -2,8 +2,8 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
-import dev.minos.fault.Trees;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Trees;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Progress;
 import dev.minos.scenario.Reason;

@@ -2,7 +2,7 @@ package dev.minos.search.internal;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.system.Capability;

@@ -2,10 +2,10 @@ package dev.minos.system.internal.compose;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
-import dev.minos.fault.Tools;
-import dev.minos.fault.Trouble;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.Shell;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.minos.system.internal.compose;
 
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.fault.internal.support.InParallel;
 import dev.minos.fault.ssh.RemoteNetwork;
 import dev.minos.fault.ssh.SshConnection;

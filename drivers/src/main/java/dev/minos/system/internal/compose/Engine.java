@@ -2,8 +2,8 @@ package dev.minos.system.internal.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Services;
 import dev.minos.system.internal.compose.Roles.Part;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.Promises.Hazard;

@@ -2,11 +2,11 @@ package dev.minos.system.internal.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.Proc;
-import dev.minos.fault.Trees;
-import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Proc;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Trees;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

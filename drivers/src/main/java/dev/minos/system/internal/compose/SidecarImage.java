@@ -1,7 +1,7 @@
 package dev.minos.system.internal.compose;
 
-import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.history.History;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.RunDirectory;

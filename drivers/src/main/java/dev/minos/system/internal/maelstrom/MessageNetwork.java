@@ -2,8 +2,8 @@ package dev.minos.system.internal.maelstrom;
 
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Rules;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Rules;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.system.internal.maelstrom.Message.Passage;
 import dev.minos.system.internal.maelstrom.NodeProgram.Latency;
 import java.io.IOException;

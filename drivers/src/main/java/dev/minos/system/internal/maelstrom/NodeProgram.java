@@ -2,8 +2,8 @@ package dev.minos.system.internal.maelstrom;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.minos.fault.Durations;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.internal.result.RunFiles;

@@ -1,12 +1,12 @@
 package dev.minos.fault.internal.effect;
 
 import dev.minos.fault.CannotInjectException;
-import dev.minos.fault.Durations;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.ProxyNetwork;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
+import dev.minos.fault.internal.support.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

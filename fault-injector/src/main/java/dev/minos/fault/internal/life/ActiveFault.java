@@ -3,8 +3,8 @@ package dev.minos.fault.internal.life;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Link;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Targets;
 import java.util.List;
 import java.util.Set;
 

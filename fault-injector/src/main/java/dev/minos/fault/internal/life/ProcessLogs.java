@@ -3,7 +3,7 @@ package dev.minos.fault.internal.life;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.minos.fault.internal.life;
 
 import dev.minos.fault.Effect;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Waiting;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package dev.minos.fault.internal.process;
 
-import dev.minos.fault.Cgroups;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

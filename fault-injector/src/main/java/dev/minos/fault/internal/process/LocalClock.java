@@ -1,9 +1,9 @@
 package dev.minos.fault.internal.process;
 
 import dev.minos.fault.FakeClock;
-import dev.minos.fault.Tools;
 import dev.minos.fault.internal.clock.ClockReader;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Tools;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.minos.fault.internal.process;
 
 import dev.minos.fault.Limit;
-import dev.minos.fault.linux.Priority;
+import dev.minos.fault.internal.linux.Priority;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

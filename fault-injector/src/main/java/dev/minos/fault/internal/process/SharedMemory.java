@@ -1,10 +1,10 @@
 package dev.minos.fault.internal.process;
 
 import dev.minos.fault.ProcessGuard;
-import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Bundled;
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.OuterNetwork;
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.minos.fault.internal.proxy;
 
-import dev.minos.fault.Trouble;
-import dev.minos.fault.internal.support.Treatment;
+import dev.minos.fault.internal.language.Treatment;
+import dev.minos.fault.internal.language.Trouble;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package dev.minos.fault.internal.proxy;
 
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

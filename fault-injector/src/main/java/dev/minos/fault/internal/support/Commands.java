@@ -1,6 +1,5 @@
 package dev.minos.fault.internal.support;
 
-import dev.minos.fault.Tools;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileInputStream;

@@ -1,6 +1,6 @@
 package dev.minos.fault.ssh.internal;
 
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import java.time.Duration;
 import java.util.Collection;
 

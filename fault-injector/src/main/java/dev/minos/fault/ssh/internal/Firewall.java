@@ -1,6 +1,6 @@
 package dev.minos.fault.ssh.internal;
 
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

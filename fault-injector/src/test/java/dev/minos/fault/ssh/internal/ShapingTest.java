@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -7,7 +7,7 @@ import dev.minos.checker.Validity;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.Evidence;
 import dev.minos.checker.measure.Sequential;
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;

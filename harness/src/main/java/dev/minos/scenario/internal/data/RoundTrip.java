@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.data;
 
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.system.Reply;

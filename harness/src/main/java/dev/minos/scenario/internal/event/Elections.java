@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.event;
 
-import dev.minos.fault.Events;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.language.Trigger.Event;
+import dev.minos.fault.internal.plan.Events;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
 import java.util.Comparator;

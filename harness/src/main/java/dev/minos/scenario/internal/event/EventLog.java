@@ -2,10 +2,10 @@ package dev.minos.scenario.internal.event;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.Events;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.language.SnapshotReceipts;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.language.Trigger.Event;
+import dev.minos.fault.internal.plan.Events;
 import dev.minos.fault.internal.support.DiskCall;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.NthFile;

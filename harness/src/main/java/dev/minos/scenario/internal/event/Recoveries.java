@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Trigger.Event;
 import dev.minos.system.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;

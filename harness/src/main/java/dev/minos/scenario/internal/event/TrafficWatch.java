@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.event;
 
 import dev.minos.fault.CannotInjectException;
-import dev.minos.fault.Events;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
+import dev.minos.fault.internal.plan.Events;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.failure;
 
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Services;
 import dev.minos.fault.internal.life.ExitRule;
 import dev.minos.fault.internal.life.ExitRule.Judgement;
 import dev.minos.fault.internal.life.ProcessEvent;

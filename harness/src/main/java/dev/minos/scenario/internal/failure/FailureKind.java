@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.failure;
 
 import dev.minos.checker.Anomaly;
-import dev.minos.fault.internal.kind.Remains;
+import dev.minos.fault.internal.language.Remains;
 import dev.minos.history.History;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Clause;

@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.failure;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.Schedules;
-import dev.minos.fault.Target;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Services;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.system.internal.spi.Promises;

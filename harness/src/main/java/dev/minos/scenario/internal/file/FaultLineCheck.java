@@ -1,13 +1,13 @@
 package dev.minos.scenario.internal.file;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NoSuchNodeException;
-import dev.minos.fault.Scope;
 import dev.minos.fault.Split;
-import dev.minos.fault.Target;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.yaml.internal.Suggestion;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.file;
 
-import dev.minos.fault.Durations;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Load;
 import dev.minos.scenario.Scenario;

@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.file;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Step;
 import dev.minos.yaml.YamlMap;

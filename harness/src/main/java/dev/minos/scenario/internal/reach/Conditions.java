@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.reach;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.SnapshotReceipts;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.SnapshotReceipts;
+import dev.minos.fault.internal.language.Targets;
 import dev.minos.history.History;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Condition.Kind;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.reach;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;

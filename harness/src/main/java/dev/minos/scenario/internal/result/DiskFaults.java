@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.result;
 
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Reason;

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.RunDirectory;
 import java.io.IOException;

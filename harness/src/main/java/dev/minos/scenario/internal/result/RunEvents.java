@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.result;
 
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.SnapshotReceipts;
 import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.scenario.RunDirectory;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.reuse;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Remains;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Remains;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.WorkloadKind;

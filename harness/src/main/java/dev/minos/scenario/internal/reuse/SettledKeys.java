@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.reuse;
 
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Scenario;

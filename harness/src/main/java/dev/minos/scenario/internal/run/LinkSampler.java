@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.fault.Grudges;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
+import dev.minos.fault.internal.language.Grudges;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunJson;

@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.run;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Injection;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Plan;
-import dev.minos.fault.PlanRunner;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Targets;
+import dev.minos.fault.internal.plan.PlanRunner;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;
 import dev.minos.scenario.Timing;

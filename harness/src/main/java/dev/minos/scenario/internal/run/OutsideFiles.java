@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.NodeProcess;
-import dev.minos.fault.disk.VolatileDisk;
+import dev.minos.fault.internal.disk.VolatileDisk;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.verdict.ClusterFacts.OutsideFile;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;

@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.Grudges;
 import dev.minos.fault.Injector;
 import dev.minos.fault.Network;
+import dev.minos.fault.internal.language.Grudges;
 import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.History;
 import dev.minos.scenario.Progress;

@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.NodeProcess;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.RunState;

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Step;
 import java.time.Duration;
 import java.util.ArrayList;

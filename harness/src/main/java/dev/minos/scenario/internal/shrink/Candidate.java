@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.shrink;
 
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.DiskTroubleFault;
 import dev.minos.fault.Plan;
 import dev.minos.fault.ProcessFault;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.Remains;
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.Remains;
+import dev.minos.fault.internal.language.Trigger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

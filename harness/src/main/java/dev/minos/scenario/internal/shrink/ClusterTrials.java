@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.CannotInjectException;
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Reached;
 import dev.minos.scenario.Reason;

@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.language.Alias;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;

@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Services;
 import dev.minos.fault.internal.process.GracefulStop;
 import java.util.ArrayList;
 import java.util.Collections;

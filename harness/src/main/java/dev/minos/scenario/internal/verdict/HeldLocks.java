@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.WorkloadKind;

@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Targets;
 import dev.minos.history.History;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Scenario;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.Link;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.scenario.Window;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.minos.checker.CheckResult;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.txn.MalformedTransactionException;
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.fault.internal.support.Threads;
 import dev.minos.history.History;
 import dev.minos.scenario.CheckContext;

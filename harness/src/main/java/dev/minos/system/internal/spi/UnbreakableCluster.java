@@ -4,7 +4,7 @@ import dev.minos.fault.Cluster;
 import dev.minos.fault.Link;
 import dev.minos.fault.Network;
 import dev.minos.fault.NodeProcess;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Trouble;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.fault.Events;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.plan.Events;
 import dev.minos.fault.internal.support.DiskCall;
 import dev.minos.fault.internal.support.FileStep;
 import java.io.IOException;

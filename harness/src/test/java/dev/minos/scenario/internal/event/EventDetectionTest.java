@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Events;
 import dev.minos.fault.Evidence;
 import dev.minos.fault.FaultLog;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.SnapshotReceipts;
+import dev.minos.fault.internal.language.SnapshotReceipts;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.plan.Events;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.status.LogTemplates;

@@ -2,8 +2,8 @@ package dev.minos.scenario.internal.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.fault.Grudges;
 import dev.minos.fault.Link;
+import dev.minos.fault.internal.language.Grudges;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.verdict.MajorityHealth.Health;
 import dev.minos.scenario.internal.verdict.MajorityHealth.Stretch;

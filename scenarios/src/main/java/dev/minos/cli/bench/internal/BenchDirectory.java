@@ -1,7 +1,7 @@
 package dev.minos.cli.bench.internal;
 
-import dev.minos.fault.Trees;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Trees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.minos.cli.bench.internal;
 
-import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -18,7 +18,7 @@ import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.internal.check.HistoryJudge.Depth;
 import dev.minos.cli.internal.check.HistoryJudge.Results;
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

@@ -3,7 +3,7 @@ package dev.minos.cli.internal.command;
 import dev.minos.cli.CheckCommand;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.internal.check.SampleHistories;
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.kv.NodeArchive;
 import dev.minos.scenario.Catalogue;
 import dev.minos.system.Build;

@@ -1,7 +1,7 @@
 package dev.minos.cli.internal.support;
 
 import dev.minos.cli.UsageException;
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.yaml.internal.Suggestion;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.minos.cli.kv.internal;
 
-import dev.minos.fault.Proc;
-import dev.minos.fault.Waiting;
+import dev.minos.fault.internal.support.Proc;
 import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Waiting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

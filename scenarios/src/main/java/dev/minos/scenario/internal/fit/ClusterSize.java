@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.fit;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Targets;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.system.Capability;

@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.fit;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
+import dev.minos.fault.internal.language.Alias;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Fitting.UnfitException;
 import dev.minos.scenario.Scenario;

@@ -2,10 +2,10 @@ package dev.minos.scenario.internal.fit;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.SnapshotReceipts;
-import dev.minos.fault.internal.kind.Targets;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.SnapshotReceipts;
+import dev.minos.fault.internal.language.Targets;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.internal.spi.StoreTraits;

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.fit;
 
-import dev.minos.fault.Alias;
+import dev.minos.fault.internal.language.Alias;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Step;

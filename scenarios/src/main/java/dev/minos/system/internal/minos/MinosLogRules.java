@@ -1,7 +1,7 @@
 package dev.minos.system.internal.minos;
 
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.system.LogRules;
 import dev.minos.system.LogRules.Allowed;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;

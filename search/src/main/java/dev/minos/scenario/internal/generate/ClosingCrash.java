@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import java.util.ArrayList;
 import java.util.List;

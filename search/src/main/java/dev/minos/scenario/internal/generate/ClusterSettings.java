@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Need;
-import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;
 import dev.minos.scenario.internal.generate.SearchParameters.Millis;
 import dev.minos.scenario.internal.generate.SearchParameters.Share;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.Workload;

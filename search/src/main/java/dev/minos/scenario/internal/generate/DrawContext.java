@@ -1,14 +1,14 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.fault.Alias;
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.generate.FaultTemplate.Shape;

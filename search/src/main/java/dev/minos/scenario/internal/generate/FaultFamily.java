@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

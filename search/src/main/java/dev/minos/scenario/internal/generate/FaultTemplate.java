@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
-import dev.minos.fault.internal.kind.FaultForm;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.Mechanism;
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.FaultForm;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Mechanism;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;

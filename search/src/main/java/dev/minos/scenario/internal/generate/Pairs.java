@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;
 import dev.minos.scenario.internal.generate.SearchParameters.Decay;

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.generate;
 
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.system.internal.spi.Promises;
 import java.util.ArrayList;

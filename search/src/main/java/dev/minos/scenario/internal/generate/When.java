@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.generate;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Trigger;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.replication;
 
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.scenario.internal.result.FaultWindow;
 import java.util.List;
 

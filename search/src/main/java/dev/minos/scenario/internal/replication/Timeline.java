@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.replication;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Window;

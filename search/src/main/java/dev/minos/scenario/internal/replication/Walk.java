@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.replication;
 
-import dev.minos.fault.Trigger.Event;
+import dev.minos.fault.internal.language.Trigger.Event;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.DrawContext;

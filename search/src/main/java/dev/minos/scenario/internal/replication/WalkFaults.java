@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.replication;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.FaultFamily;

@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.strategy;
 
 import dev.minos.fault.Fault;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
-import dev.minos.fault.internal.kind.Mechanism;
-import dev.minos.fault.internal.kind.Remains;
-import dev.minos.fault.internal.kind.Risk;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Mechanism;
+import dev.minos.fault.internal.language.Remains;
+import dev.minos.fault.internal.language.Risk;
 import dev.minos.scenario.internal.result.FaultWindow;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.strategy;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trigger.Event;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;

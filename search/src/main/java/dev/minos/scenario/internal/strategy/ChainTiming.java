@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.strategy;
 
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Trigger.Event;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.FaultTemplate;

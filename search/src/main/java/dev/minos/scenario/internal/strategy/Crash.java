@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.strategy;
 
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.DiskTroubleFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.ProcessFault;
-import dev.minos.fault.Target;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.system.internal.spi.Promises;

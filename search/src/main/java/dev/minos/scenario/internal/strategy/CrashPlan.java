@@ -1,12 +1,12 @@
 package dev.minos.scenario.internal.strategy;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Isolate;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.SearchParameters.Chance;

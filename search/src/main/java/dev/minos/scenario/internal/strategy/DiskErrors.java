@@ -1,13 +1,13 @@
 package dev.minos.scenario.internal.strategy;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.fault.DiskTrouble.Operation;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.DiskTrouble.Operation;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;

@@ -1,9 +1,9 @@
 package dev.minos.scenario.internal.strategy;
 
 import dev.minos.fault.Cluster;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Condition;

@@ -1,22 +1,22 @@
 package dev.minos.scenario.internal.strategy;
 
-import static dev.minos.fault.Trigger.Event.COMMIT;
-import static dev.minos.fault.Trigger.Event.NEW_LEADER;
-import static dev.minos.fault.Trigger.Event.WRITE;
-import static dev.minos.fault.internal.kind.FaultKind.CLOCK;
-import static dev.minos.fault.internal.kind.FaultKind.CUT;
-import static dev.minos.fault.internal.kind.FaultKind.ISOLATE;
-import static dev.minos.fault.internal.kind.FaultKind.KILL;
-import static dev.minos.fault.internal.kind.FaultKind.PAUSE;
-import static dev.minos.fault.internal.kind.FaultKind.SLOW;
-import static dev.minos.fault.internal.kind.FaultKind.UNSYNC_DROP;
+import static dev.minos.fault.internal.language.FaultKind.CLOCK;
+import static dev.minos.fault.internal.language.FaultKind.CUT;
+import static dev.minos.fault.internal.language.FaultKind.ISOLATE;
+import static dev.minos.fault.internal.language.FaultKind.KILL;
+import static dev.minos.fault.internal.language.FaultKind.PAUSE;
+import static dev.minos.fault.internal.language.FaultKind.SLOW;
+import static dev.minos.fault.internal.language.FaultKind.UNSYNC_DROP;
+import static dev.minos.fault.internal.language.Trigger.Event.COMMIT;
+import static dev.minos.fault.internal.language.Trigger.Event.NEW_LEADER;
+import static dev.minos.fault.internal.language.Trigger.Event.WRITE;
 import static dev.minos.scenario.internal.generate.When.instead;
 import static dev.minos.scenario.internal.generate.When.then;
 import static dev.minos.scenario.internal.generate.When.with;
 
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.scenario.internal.generate.Choices;
 import dev.minos.scenario.internal.generate.When;
 import java.util.ArrayList;

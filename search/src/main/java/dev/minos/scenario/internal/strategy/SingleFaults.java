@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.strategy;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger.Event;
-import dev.minos.fault.internal.kind.FaultKind;
-import dev.minos.fault.internal.kind.Impact;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.fault.internal.language.Trigger.Event;
 import dev.minos.scenario.internal.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.scenario.internal.generate.ClusterSettings.Snapshots;
 import dev.minos.scenario.internal.generate.DrawContext;

@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.sweep;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.fault.Alias;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.internal.generate.When;
 import dev.minos.scenario.internal.strategy.Crash;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.sweep;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Target;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.generate.ClusterSettings;

@@ -1,7 +1,7 @@
 package dev.minos.search.internal.finding;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.support.NthFile;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.Pairs;

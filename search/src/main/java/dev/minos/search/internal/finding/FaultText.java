@@ -1,8 +1,8 @@
 package dev.minos.search.internal.finding;
 
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.report.internal.html.Formats;
 import java.time.Duration;
 import java.util.ArrayList;

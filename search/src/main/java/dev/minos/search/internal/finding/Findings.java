@@ -1,6 +1,6 @@
 package dev.minos.search.internal.finding;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;

@@ -2,7 +2,7 @@ package dev.minos.search.internal.finding;
 
 import static dev.minos.report.internal.html.Formats.count;
 
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.sweep.SweepRecord;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.generate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.fault.DiskTrouble;
 import dev.minos.fault.DiskTroubleFault;
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.DiskTrouble;
+import dev.minos.fault.internal.language.FaultKind;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Alias;
 import dev.minos.fault.Plan;
-import dev.minos.fault.Trigger;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.ScenarioYaml;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Need;
-import dev.minos.fault.Target;
+import dev.minos.fault.internal.language.Target;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.StoreProfile;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.minos.fault.internal.kind.Services;
+import dev.minos.fault.internal.language.Services;
 import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;

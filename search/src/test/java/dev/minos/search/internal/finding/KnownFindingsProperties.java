@@ -2,7 +2,7 @@ package dev.minos.search.internal.finding;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.fault.Trees;
+import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.failure.FailureKind.Category;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.admin;
 
 import dev.minos.fault.AdminFault;
-import dev.minos.fault.Target.Role;
+import dev.minos.fault.internal.language.Target.Role;
 import dev.minos.system.Capability;
 import dev.minos.system.described.internal.driver.Fields;
 import dev.minos.system.described.internal.driver.NodeShape;

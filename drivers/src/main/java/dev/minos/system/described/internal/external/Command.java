@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.external;
 
-import dev.minos.fault.Durations;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.system.internal.preflight.Excerpt;
 import java.io.IOException;
 import java.time.Duration;

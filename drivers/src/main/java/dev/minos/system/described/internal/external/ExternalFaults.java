@@ -1,12 +1,12 @@
 package dev.minos.system.described.internal.external;
 
 import dev.minos.fault.CannotInjectException;
-import dev.minos.fault.Durations;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Link;
 import dev.minos.fault.ProcessFault;
-import dev.minos.fault.Scope;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.system.described.internal.external.FaultCommands.Action;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.minos.system.described.internal.external;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
-import dev.minos.fault.Grudges;
 import dev.minos.fault.Link;
 import dev.minos.fault.ProcessFault;
-import dev.minos.fault.Scope;
-import dev.minos.fault.Trouble;
+import dev.minos.fault.internal.language.Grudges;
+import dev.minos.fault.internal.language.Scope;
+import dev.minos.fault.internal.language.Trouble;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.described.internal.launch.Checks;
 import dev.minos.system.described.internal.launch.Placeholders;

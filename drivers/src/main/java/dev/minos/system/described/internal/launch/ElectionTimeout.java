@@ -1,6 +1,6 @@
 package dev.minos.system.described.internal.launch;
 
-import dev.minos.fault.Durations;
+import dev.minos.fault.internal.support.Durations;
 import dev.minos.yaml.YamlMap;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.minos.system.described.internal.launch;
 
 import dev.minos.fault.Disk;
 import dev.minos.fault.NodeProcess;
-import dev.minos.fault.Waiting;
 import dev.minos.fault.internal.process.GracefulStop;
 import dev.minos.fault.internal.process.ProcessGroup;
 import dev.minos.fault.internal.support.Directories;
+import dev.minos.fault.internal.support.Waiting;
 import dev.minos.system.NodeOutput;
 import dev.minos.system.described.internal.driver.Template;
 import dev.minos.system.internal.spi.SystemFileException;

@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.launch;
 
-import dev.minos.fault.Tools;
 import dev.minos.fault.internal.support.Bundled;
+import dev.minos.fault.internal.support.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

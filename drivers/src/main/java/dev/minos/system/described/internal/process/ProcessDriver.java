@@ -1,6 +1,6 @@
 package dev.minos.system.described.internal.process;
 
-import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.system.Capability;
 import dev.minos.system.Port;
 import dev.minos.system.ReadMode;

@@ -3,7 +3,7 @@ package dev.minos.cli.bench.internal.targets;
 import static dev.minos.cli.bench.internal.targets.RunFigures.median;
 
 import dev.minos.cli.bench.internal.targets.Ratio.Target;
-import dev.minos.fault.Tools;
+import dev.minos.fault.internal.support.Tools;
 import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.ScenarioYaml;

@@ -1,6 +1,6 @@
 package dev.minos.cli.bench.internal.targets;
 
-import dev.minos.fault.internal.kind.FaultKind;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;

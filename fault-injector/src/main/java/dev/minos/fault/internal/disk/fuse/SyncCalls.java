@@ -1,0 +1,118 @@
+package dev.minos.fault.internal.disk.fuse;
+
+import dev.minos.fault.internal.linux.FileProbe;
+import dev.minos.fault.internal.linux.SyncTrap;
+import dev.minos.fault.internal.support.Threads;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings sync(2) and syncfs(2) to the disks, since the kernel does not pass them to FUSE. The state is static because a
+ * process can have only one trap. Safe for use by many threads.
+ */
+public final class SyncCalls {
+    private static final String INTERRUPTED =
+            "sync(2) or syncfs(2) amid signals (Minos intercepts both with seccomp, and a"
+                    + " signal interrupted one on some node; unlike on Linux, it then returns EINTR and syncs nothing, unless the"
+                    + " handler has SA_RESTART)";
+    private static final String ELSEWHERE =
+            "syncfs(2) on a file outside the data directory (Minos intercepts the call, and"
+                    + " that directory is a file system of its own)";
+
+    private static final Set<WholeDiskSync> DISKS = ConcurrentHashMap.newKeySet();
+
+    private static @Nullable SyncTrap trap;
+
+    private SyncCalls() {}
+
+    /** False if the calls cannot be intercepted here. It applies to the processes that this one starts from now on. */
+    public static synchronized boolean deliverTo(WholeDiskSync disk) {
+        SyncTrap installed = trap == null ? SyncTrap.install() : null;
+        if (installed != null) {
+            trap = installed;
+            Threads.start("minos-disk-sync", () -> serve(installed));
+        }
+        DISKS.add(disk);
+        return trap != null;
+    }
+
+    public static void forget(WholeDiskSync disk) {
+        DISKS.remove(disk);
+    }
+
+    /** Each call has a thread of its own, so that a slow disk delays no other. */
+    private static void serve(SyncTrap source) {
+        try {
+            SyncTrap.Call call = source.next(() -> DISKS.forEach(disk -> disk.unsupported(INTERRUPTED)));
+            Threads.start("minos-disk-sync", () -> serve(source));
+            source.resume(call, sync(source, call) || call.descriptor() == null ? 0 : Refusal.EIO);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean sync(SyncTrap source, SyncTrap.Call call) {
+        boolean succeeded = true;
+        for (WholeDiskSync disk : call.descriptor() == null ? ofCaller(call) : ofDescriptor(call)) {
+            try {
+                succeeded &= disk.perform(source, call);
+            } catch (IOException | RuntimeException e) {
+                disk.unsupported("a sync(2) or syncfs(2) whose interception failed (" + e + ")");
+                succeeded = false;
+            }
+        }
+        return succeeded;
+    }
+
+    /** The device identifies the disk under any path, such as that of a bind mount. */
+    private static List<WholeDiskSync> ofDescriptor(SyncTrap.Call call) {
+        try {
+            long device = FileProbe.device(Path.of("/proc/" + call.thread() + "/fd/" + call.descriptor()));
+            List<WholeDiskSync> disks =
+                    DISKS.stream().filter(disk -> disk.device() == device).toList();
+            if (disks.isEmpty()) {
+                ofCaller(call).forEach(disk -> disk.unsupported(ELSEWHERE));
+            }
+            return disks;
+        } catch (NoSuchFileException notOpen) {
+            return List.of();
+        } catch (IOException unreadable) {
+            return ofCaller(call);
+        }
+    }
+
+    /**
+     * Each node stands for a machine, so sync(2) spares the others' disks. A node's log and working directory lie beside
+     * its disk. If they do not identify the caller, all disks are synced, which cannot make a correct store fail. A caller
+     * that has been killed syncs nothing.
+     */
+    private static List<WholeDiskSync> ofCaller(SyncTrap.Call call) {
+        List<Path> links = Stream.iterate(
+                        ProcessHandle.of(call.thread()), Optional::isPresent, at -> at.flatMap(ProcessHandle::parent))
+                .flatMap(Optional::stream)
+                .takeWhile(process -> process.pid() != ProcessHandle.current().pid())
+                .flatMap(process -> Stream.of("fd/2", "cwd").map(link -> Path.of("/proc/" + process.pid(), link)))
+                .toList();
+        List<WholeDiskSync> own = DISKS.stream()
+                .filter(disk -> links.stream().anyMatch(link -> pointsInto(link, disk.directory.resolveSibling(""))))
+                .toList();
+        return own.isEmpty() ? List.copyOf(DISKS) : own;
+    }
+
+    private static boolean pointsInto(Path link, Path directory) {
+        try {
+            return Files.readSymbolicLink(link).startsWith(directory);
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+}

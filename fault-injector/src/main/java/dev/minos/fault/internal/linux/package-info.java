@@ -1,0 +1,8 @@
+/**
+ * System calls of Linux that Java lacks, called through JNA: start at {@link dev.minos.fault.internal.linux.Descriptor} and
+ * {@link dev.minos.fault.internal.linux.NetworkNamespace}.
+ */
+@NullMarked
+package dev.minos.fault.internal.linux;
+
+import org.jspecify.annotations.NullMarked;
