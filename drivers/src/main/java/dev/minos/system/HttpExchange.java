@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.system.internal.host.SocketRoute;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;

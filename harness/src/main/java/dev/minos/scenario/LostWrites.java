@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.scenario.internal.record.WriteModeResult;
 import java.util.List;
 import java.util.Locale;
 

@@ -33,7 +33,7 @@ public record OnlineResult(
      *
      * @param vacuity why the run did not test a mode, or null; such a mode cannot pass
      */
-    List<ModeResult> asModes(Scenario scenario, Function<String, @Nullable String> vacuity) {
+    public List<ModeResult> asModes(Scenario scenario, Function<String, @Nullable String> vacuity) {
         List<ModeResult> results = new ArrayList<>();
         for (String mode : scenario.workload().modes()) {
             OnlineVerdict verdict = modes.get(mode);

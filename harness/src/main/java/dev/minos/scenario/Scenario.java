@@ -7,6 +7,7 @@ import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.Durations;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.SystemFactory;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public record Scenario(
         int rounds,
         @Nullable String symptom) {
     /** After the last fault of a plan. */
-    static final Duration SHORTEST_END = Duration.ofSeconds(1);
+    public static final Duration SHORTEST_END = Duration.ofSeconds(1);
 
     public Scenario {
         if (nodes < 1) {
@@ -126,7 +127,7 @@ public record Scenario(
     }
 
     /** The least time for which its clients run. */
-    Duration length() {
+    public Duration length() {
         if (until != null && breaks(schedule)) {
             // Its time is only a limit: one pass usually shows the stale read.
             return schedule.stream().map(Step::length).reduce(timing.warmUp().plus(timing.quiet()), Duration::plus);
@@ -217,7 +218,7 @@ public record Scenario(
     }
 
     /** The same, ending this long after the last fault, unless this one ends with its plan. */
-    Scenario following(String otherName, Plan faults, Duration after) {
+    public Scenario following(String otherName, Plan faults, Duration after) {
         return ScenarioBuilder.of(this, draft -> {
             draft.name = otherName;
             boolean endsWithPlan =
@@ -250,7 +251,7 @@ public record Scenario(
 
     /** What must still be specified before it can run, as the end of a sentence; null when it is complete. */
     @Nullable
-    String unsaid() {
+    public String unsaid() {
         boolean open =
                 nodeOptions.getOrDefault(SystemFactory.UPGRADE_OPTION, "-").isBlank();
         return open ? "it restarts nodes with another build, which --upgrade-to must name" : null;

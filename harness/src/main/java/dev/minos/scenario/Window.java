@@ -1,5 +1,6 @@
 package dev.minos.scenario;
 
+import dev.minos.scenario.internal.record.Recovery;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,6 +4,7 @@ import dev.minos.fault.Need;
 import dev.minos.fault.internal.namespace.Carrier;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.system.hosts.HostsFile;
+import dev.minos.system.internal.host.Means;
 import java.nio.file.Path;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package dev.minos.system;
 
 import dev.minos.fault.Cluster;
 import dev.minos.fault.NodeProcess;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

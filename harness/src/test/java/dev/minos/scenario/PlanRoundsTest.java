@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.NodeProcess;
+import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.record.Reached;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.run.Progress;
+import dev.minos.scenario.internal.run.ScenarioRun;
+import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;

@@ -9,6 +9,7 @@ import dev.minos.history.Recorder;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.finals.RunContext;
+import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;

@@ -1,6 +1,7 @@
 package dev.minos.scenario;
 
 import dev.minos.fault.internal.support.Bundled;
+import dev.minos.scenario.internal.file.Suite;
 import dev.minos.system.ReadMode;
 import dev.minos.yaml.YamlMap;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.minos.fault.RaftControl;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.kv.store.StoreLimits;
+import dev.minos.system.internal.host.Ports;
 import dev.minos.system.internal.minos.FoundingOrders;
 import dev.minos.system.internal.minos.Memory;
 import dev.minos.system.internal.minos.MinosClient;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.cli.internal.command.Subcommands;
-import dev.minos.scenario.MinosVersion;
+import dev.minos.scenario.internal.record.MinosVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.minos.JvmUnderTest;
 import dev.minos.kv.NodeMain;
 import dev.minos.kv.security.Tls;
-import dev.minos.system.Ports;
+import dev.minos.system.internal.host.Ports;
 import dev.minos.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

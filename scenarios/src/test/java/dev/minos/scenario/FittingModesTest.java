@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.strategy.Nightly;
 import dev.minos.system.Capability;

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
 import dev.minos.scenario.internal.file.ScenarioReader;
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.file.ScheduleReader;
 import dev.minos.scenario.internal.file.WorkloadReader;
 import dev.minos.scenario.internal.workload.WorkloadKinds;

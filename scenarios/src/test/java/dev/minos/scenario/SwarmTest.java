@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.strategy.Nightly;
 import java.time.Duration;

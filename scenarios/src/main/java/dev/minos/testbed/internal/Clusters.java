@@ -1,8 +1,8 @@
 package dev.minos.testbed.internal;
 
 import dev.minos.fault.Need;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.SpreadKeys;
 import dev.minos.scenario.internal.reuse.Systems;

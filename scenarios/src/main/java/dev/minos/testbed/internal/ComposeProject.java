@@ -1,10 +1,10 @@
 package dev.minos.testbed.internal;
 
 import dev.minos.scenario.Fitting;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.fit.FaultSupport;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.hosts.HostsFile;

@@ -1,6 +1,6 @@
 package dev.minos.testbed.internal;
 
-import dev.minos.scenario.Replay;
+import dev.minos.scenario.internal.shrink.Replay;
 
 /** How the nodes of a command's runs are joined. */
 public enum Links {

@@ -1,13 +1,13 @@
 package dev.minos.testbed.internal;
 
 import dev.minos.fault.Need;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.system.Means;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.Wiring;
 import dev.minos.system.described.SystemDescription;
+import dev.minos.system.internal.host.Means;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.minos.testbed.internal;
 
 import dev.minos.scenario.Fitting;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;

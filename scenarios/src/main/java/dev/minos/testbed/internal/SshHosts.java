@@ -1,7 +1,7 @@
 package dev.minos.testbed.internal;
 
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.strategy.Upgrades;
 import dev.minos.system.Build;
 import dev.minos.system.Rig;

@@ -2,12 +2,12 @@ package dev.minos.testbed.internal;
 
 import dev.minos.fault.AdminFault;
 import dev.minos.scenario.Fitting;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
 import dev.minos.scenario.internal.fit.FaultSupport;
 import dev.minos.scenario.internal.maelstrom.MaelstromWorkload;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Build;
 import dev.minos.system.Capability;
 import dev.minos.system.MinosFactory;

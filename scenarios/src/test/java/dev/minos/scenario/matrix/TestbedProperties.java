@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Check;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.Progress;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.run.Progress;
+import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.Guarantee;
 import dev.minos.system.SystemUnderTest;

@@ -15,7 +15,7 @@ import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.generate.WorkloadSource;
-import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.scenario.internal.run.WarmCluster;
 import dev.minos.scenario.internal.strategy.Lag;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.sweep.Sweep;

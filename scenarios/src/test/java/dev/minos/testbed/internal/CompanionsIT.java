@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.report.ReportPage;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.Progress;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.Suite;
+import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.result.RecordedRun;
-import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.scenario.internal.run.Progress;
+import dev.minos.scenario.internal.run.ScenarioRun;
+import dev.minos.scenario.internal.run.WarmCluster;
 import dev.minos.testing.TakesLong;
 import java.io.PrintWriter;
 import java.io.Writer;

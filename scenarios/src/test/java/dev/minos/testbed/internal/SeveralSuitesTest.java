@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.minos.scenario.Catalogue;
-import dev.minos.scenario.Suite;
+import dev.minos.scenario.internal.file.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

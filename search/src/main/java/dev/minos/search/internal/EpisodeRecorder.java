@@ -3,7 +3,7 @@ package dev.minos.search.internal;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.scenario.internal.run.WarmCluster;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.search.internal.finding.Entry;

@@ -1,15 +1,15 @@
 package dev.minos.search.internal;
 
 import dev.minos.fault.Cluster;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
-import dev.minos.scenario.Timing;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.reuse.ForwardingSystems;
 import dev.minos.scenario.internal.reuse.Systems;
-import dev.minos.scenario.internal.reuse.WarmCluster;
+import dev.minos.scenario.internal.run.ScenarioRun;
+import dev.minos.scenario.internal.run.WarmCluster;
 import dev.minos.scenario.internal.strategy.Measurements;
 import dev.minos.scenario.internal.strategy.PlannedEpisode;
 import dev.minos.system.SystemUnderTest;

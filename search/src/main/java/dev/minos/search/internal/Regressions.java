@@ -1,7 +1,7 @@
 package dev.minos.search.internal;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Strategy;
 import dev.minos.scenario.internal.generate.TrafficProfile;

@@ -5,7 +5,7 @@ import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
 import dev.minos.fault.internal.support.Threads;
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.system.internal.message.Json;
 import dev.minos.system.internal.message.Lines;
 import dev.minos.system.internal.preflight.Excerpt;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.minos.fault.internal.language.Trouble;
 import dev.minos.fault.internal.support.Durations;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;

@@ -1,7 +1,7 @@
 package dev.minos.system.internal.startup;
 
 import dev.minos.system.LogRules;
-import dev.minos.system.NodeOutput;
+import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.preflight.Excerpt;
 import java.io.IOException;
 import java.io.LineNumberReader;

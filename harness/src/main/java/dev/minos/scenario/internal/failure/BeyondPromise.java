@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.failure;
 
 import dev.minos.checker.Anomaly;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Condition;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.verdict.AnomalyKind;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.failure;
 
-import dev.minos.system.NodeOutput;
 import dev.minos.system.internal.crash.CrashReader;
+import dev.minos.system.internal.host.NodeOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

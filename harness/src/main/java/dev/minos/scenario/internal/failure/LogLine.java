@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.failure;
 
 import dev.minos.scenario.internal.status.LogExcerpts;
 import dev.minos.scenario.internal.status.LogTemplates;
-import dev.minos.system.NodeOutput;
+import dev.minos.system.internal.host.NodeOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,14 +1,14 @@
 package dev.minos.scenario.internal.failure;
 
 import dev.minos.fault.internal.life.ProcessEvent;
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.status.LogTemplates;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.LogRules;
-import dev.minos.system.NodeOutput;
 import dev.minos.system.internal.crash.CrashReader;
 import dev.minos.system.internal.crash.CrashReport;
+import dev.minos.system.internal.host.NodeOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.failure;
 
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.failure.FailureKind.Category;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.LogRules;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.file;
 
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
-import dev.minos.scenario.Reason;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.record.Reason;
 import dev.minos.scenario.internal.verdict.Thrown;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.scenario.internal.workload.WorkloadKinds;

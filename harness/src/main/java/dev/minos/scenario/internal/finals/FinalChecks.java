@@ -2,11 +2,11 @@ package dev.minos.scenario.internal.finals;
 
 import dev.minos.fault.internal.life.Supervisor;
 import dev.minos.history.History;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.WriteModeResult;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.reuse.Rereads;
 import dev.minos.scenario.internal.verdict.Checks;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.finals;
 
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;

@@ -2,13 +2,13 @@ package dev.minos.scenario.internal.finals;
 
 import dev.minos.fault.Need;
 import dev.minos.history.Recorder;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.OtherReads;
 import dev.minos.scenario.internal.client.RunState;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.state.OpaqueState;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;

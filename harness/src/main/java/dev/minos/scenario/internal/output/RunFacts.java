@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.output;
 
 import dev.minos.scenario.Expectation;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.ModeClients;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.system.ReadMode;

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.reach;
 
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession.Invocation;
+import dev.minos.scenario.internal.promise.FencingPromise;
 import dev.minos.scenario.internal.verdict.Liveness;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
-import dev.minos.scenario.promise.FencingPromise;
 import dev.minos.system.Reply;
 import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;

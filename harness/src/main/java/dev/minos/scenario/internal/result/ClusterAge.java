@@ -8,7 +8,7 @@ import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.DiskSteps;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.scenario.Condition;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.result;
 
 import dev.minos.checker.Counterexample.Role;
-import dev.minos.scenario.Clause;
-import dev.minos.scenario.Clause.Kind;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.Clause.Kind;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.language.Impact;
 import dev.minos.fault.internal.support.FileStep;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

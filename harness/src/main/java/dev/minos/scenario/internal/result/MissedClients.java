@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.result;
 
 import dev.minos.history.History;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;

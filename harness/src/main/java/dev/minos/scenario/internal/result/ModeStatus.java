@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.result;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
 

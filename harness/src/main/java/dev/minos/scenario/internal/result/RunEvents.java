@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.result;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.SnapshotReceipts;
 import dev.minos.fault.internal.process.GracefulStop;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package dev.minos.scenario.internal.result;
 
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OnlineResult;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
-import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.util.List;
 
 /**

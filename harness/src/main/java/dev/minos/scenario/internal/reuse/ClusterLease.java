@@ -9,8 +9,8 @@ import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,7 +116,7 @@ public final class ClusterLease extends ForwardingSystem {
     }
 
     /** The cursor after the cluster's latest change, which a range scan reports; empty if none does. */
-    static Optional<String> currentCursor(SystemUnderTest system) {
+    public static Optional<String> currentCursor(SystemUnderTest system) {
         Request scan = new Request.Page("-", null, 1, system.readModes().get(0).name());
         for (String node : system.members()) {
             try (SystemClient client = system.client(node, TIMEOUT)) {

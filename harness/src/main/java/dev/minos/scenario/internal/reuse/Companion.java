@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.internal.support.Trees;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.record.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.Need;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.util.Set;

@@ -57,7 +57,7 @@ public final class ReusePolicy {
     }
 
     /** Whether an episode may run on the cluster of these, if that is whole again. */
-    static boolean canFollow(List<Scenario> earlier, Scenario next) {
+    public static boolean canFollow(List<Scenario> earlier, Scenario next) {
         Scenario first = earlier.get(0);
         return first.nodes() == next.nodes()
                 && first.nodeOptions().equals(next.nodeOptions())
@@ -73,7 +73,7 @@ public final class ReusePolicy {
     }
 
     /** Its keys must take a prefix, and neither its end nor its success may depend on showing a violation. */
-    static boolean canAccompany(Scenario scenario) {
+    public static boolean canAccompany(Scenario scenario) {
         return kind(scenario).takesFreshKeys()
                 && !hasNumericKeys(scenario)
                 && !scenario.timing().endless()
@@ -91,7 +91,7 @@ public final class ReusePolicy {
     }
 
     /** The faults of an episode that a cluster cannot take which was started for others. */
-    static List<Fault> unsupported(SystemUnderTest system, List<Fault> startedFor, Scenario episode) {
+    public static List<Fault> unsupported(SystemUnderTest system, List<Fault> startedFor, Scenario episode) {
         Set<Need> given =
                 startedFor.stream().flatMap(fault -> fault.needs().stream()).collect(Collectors.toSet());
         // Any network that can lose packets will do, and says so itself.
@@ -102,7 +102,7 @@ public final class ReusePolicy {
     }
 
     /** File operations are visible only on disks that the cluster was started with. */
-    static boolean seesEvents(SystemUnderTest system, Scenario episode) {
+    public static boolean seesEvents(SystemUnderTest system, Scenario episode) {
         return episode.triggers().stream().noneMatch(trigger -> trigger.needs().contains(Need.DISK))
                 || system.nodes().stream().allMatch(node -> system.cluster().disk(node) != null);
     }
@@ -111,7 +111,7 @@ public final class ReusePolicy {
         return kind(scenario).word().equals(MaelstromTasks.WORKLOAD);
     }
 
-    static boolean watches(Scenario scenario) {
+    public static boolean watches(Scenario scenario) {
         return kind(scenario).needs().contains(Capability.WATCH);
     }
 

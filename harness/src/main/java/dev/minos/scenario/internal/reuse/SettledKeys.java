@@ -2,7 +2,6 @@ package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.history.Outcome;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.claim.ValueText;
@@ -10,6 +9,7 @@ import dev.minos.scenario.internal.client.ClientContext;
 import dev.minos.scenario.internal.client.ClientLog;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.LossProof;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;

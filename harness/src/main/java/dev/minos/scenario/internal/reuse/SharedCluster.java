@@ -10,10 +10,11 @@ import dev.minos.fault.internal.support.Trees;
 import dev.minos.fault.internal.support.Waiting;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.CrashScan;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.run.WarmCluster;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.UnbreakableCluster;
@@ -77,14 +78,14 @@ public final class SharedCluster implements Systems, AutoCloseable {
     }
 
     /** For episodes, which reread each other's keys. Whatever is in {@code home} is deleted. */
-    SharedCluster(Systems systems, RunDirectory home) {
+    public SharedCluster(Systems systems, RunDirectory home) {
         this.systems = systems;
         this.ownHome = home;
         this.settled = new SettledKeys();
     }
 
     /** The next scenario has these companions. */
-    void expect(List<Companion> next) {
+    public void expect(List<Companion> next) {
         companions = List.copyOf(next);
         // The first key space has no prefix, so its scans would show the keys of the others.
         keySpaces = Math.max(keySpaces, next.isEmpty() ? 0 : 1);
@@ -137,13 +138,13 @@ public final class SharedCluster implements Systems, AutoCloseable {
     }
 
     /** The scenarios that have leased the cluster so far, in order. */
-    List<Scenario> scenarios() {
+    public List<Scenario> scenarios() {
         return List.copyOf(scenarios);
     }
 
     /** Null before the first lease. */
     @Nullable
-    SystemUnderTest system() {
+    public SystemUnderTest system() {
         return running == null ? null : running.system;
     }
 
@@ -178,7 +179,7 @@ public final class SharedCluster implements Systems, AutoCloseable {
         }
     }
 
-    long logBytes() {
+    public long logBytes() {
         return logs.values().stream().mapToLong(LogSplitter::assigned).sum();
     }
 
@@ -188,7 +189,7 @@ public final class SharedCluster implements Systems, AutoCloseable {
     }
 
     /** An episode and its companions have ended. Those that only proved too little leave a usable cluster. */
-    void ended(List<RunResult> results) {
+    public void ended(List<RunResult> results) {
         ClusterLease lease = Objects.requireNonNull(last).lease;
         Set<Cause> harmless = Set.of(Cause.NONE, Cause.INCONCLUSIVE, Cause.VIOLATION_NOT_SHOWN);
         Optional<RunResult> failed = results.stream()
@@ -199,11 +200,11 @@ public final class SharedCluster implements Systems, AutoCloseable {
         passed(failed.isEmpty() && lease.hasFinished());
     }
 
-    void passed(boolean passed) {
+    public void passed(boolean passed) {
         lastPassed = passed;
     }
 
-    boolean hasPassed() {
+    public boolean hasPassed() {
         return lastPassed;
     }
 

@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.reuse;
 
 import dev.minos.fault.Need;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.system.Means;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.host.Means;
 import java.io.IOException;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

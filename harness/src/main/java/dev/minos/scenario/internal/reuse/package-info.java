@@ -5,4 +5,5 @@
 @NullMarked
 package dev.minos.scenario.internal.reuse;
 
+import dev.minos.scenario.internal.run.WarmCluster;
 import org.jspecify.annotations.NullMarked;

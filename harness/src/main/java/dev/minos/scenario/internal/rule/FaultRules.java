@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.rule;
 
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.ClusterFacts.OutsideFile;

@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.rule;
 
 import dev.minos.scenario.ModeResult;
-import dev.minos.scenario.RunConditions;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.Liveness;

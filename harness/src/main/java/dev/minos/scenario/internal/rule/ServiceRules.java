@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.rule;
 
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.internal.failure.BeyondPromise;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Checks;
 import dev.minos.scenario.internal.verdict.FinalResults;
 import dev.minos.scenario.internal.verdict.Liveness;

@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.rule;
 
-import dev.minos.scenario.Clause.Kind;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.record.Clause.Kind;
 import dev.minos.scenario.internal.verdict.MajorityHealth;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;

@@ -1,11 +1,11 @@
 package dev.minos.scenario.internal.rule;
 
 import dev.minos.history.History;
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.scenario.internal.result.Limits;
 import dev.minos.scenario.internal.verdict.Checks;

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.run;
 import dev.minos.checker.online.OnlineVerdict;
 import dev.minos.history.RecordedEvent;
 import dev.minos.scenario.Expectation;
-import dev.minos.scenario.OnlineJudge;
 import dev.minos.scenario.OnlineResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.client.RunState;

@@ -1,6 +1,5 @@
 package dev.minos.scenario.internal.run;
 
-import dev.minos.scenario.Progress;
 import dev.minos.system.NodeStatus;
 import java.util.Optional;
 import java.util.function.Supplier;

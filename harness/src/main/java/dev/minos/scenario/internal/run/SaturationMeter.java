@@ -2,8 +2,8 @@ package dev.minos.scenario.internal.run;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.minos.fault.internal.support.Threads;
-import dev.minos.scenario.Saturation;
 import dev.minos.scenario.internal.client.Pace;
+import dev.minos.scenario.internal.record.Saturation;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;

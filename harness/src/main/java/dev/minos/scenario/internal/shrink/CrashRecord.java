@@ -6,7 +6,7 @@ import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.FileStep;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.DiskFaults;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.ssh.SshConnection;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunInfo;
 import java.io.IOException;
 import java.nio.file.Files;

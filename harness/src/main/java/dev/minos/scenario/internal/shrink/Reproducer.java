@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.fault.internal.support.Threads;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioRun;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.run.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

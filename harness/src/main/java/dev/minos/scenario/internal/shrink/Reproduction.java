@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.shrink;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.ScenarioYaml;
-import dev.minos.scenario.internal.file.AtomicFiles;
+import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.record.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.status;
 
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.status;
 
 import dev.minos.fault.internal.process.ProcessGroup;
-import dev.minos.system.NodeOutput;
+import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.spi.LoggedErrors;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.status;
 
-import dev.minos.system.NodeOutput;
+import dev.minos.system.internal.host.NodeOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.minos.fault.internal.support.Durations;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.WorkloadKind;
-import dev.minos.scenario.promise.FencingPromise;
+import dev.minos.scenario.internal.promise.FencingPromise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
-import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.spi.Sends;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.fault.internal.life.UsableTime;
 import dev.minos.fault.internal.support.Threads;
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;

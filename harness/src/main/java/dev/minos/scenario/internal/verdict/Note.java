@@ -1,6 +1,6 @@
 package dev.minos.scenario.internal.verdict;
 
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.minos.scenario.internal.verdict;
 
 import dev.minos.scenario.Check;
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import java.util.ArrayList;
 import java.util.EnumSet;

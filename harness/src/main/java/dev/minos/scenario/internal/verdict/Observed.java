@@ -2,7 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
 import dev.minos.scenario.OnlineResult;
-import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
-import dev.minos.scenario.Recovery;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.record.Recovery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -9,7 +9,6 @@ import dev.minos.fault.internal.disk.VolatileDisk;
 import dev.minos.fault.internal.namespace.NamespaceNetwork;
 import dev.minos.fault.internal.process.LocalClock;
 import dev.minos.fault.internal.process.SharedMemory;
-import dev.minos.system.SocketRoute;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

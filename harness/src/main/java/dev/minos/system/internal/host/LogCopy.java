@@ -1,6 +1,5 @@
 package dev.minos.system.internal.host;
 
-import dev.minos.system.NodeOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,7 +4,6 @@ import dev.minos.fault.Disk;
 import dev.minos.fault.FakeClock;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.process.SharedMemory;
-import dev.minos.system.SocketRoute;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

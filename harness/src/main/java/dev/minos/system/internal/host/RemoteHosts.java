@@ -10,8 +10,6 @@ import dev.minos.fault.ssh.RemoteProcess;
 import dev.minos.fault.ssh.SshConnection;
 import dev.minos.fault.ssh.internal.HostClock;
 import dev.minos.fault.ssh.internal.HostDisk;
-import dev.minos.system.NodeOutput;
-import dev.minos.system.SocketRoute;
 import dev.minos.system.hosts.HostsFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;

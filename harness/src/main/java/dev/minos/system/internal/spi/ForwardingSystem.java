@@ -9,7 +9,6 @@ import dev.minos.system.NodeStatus;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.UnexplainedResponses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.LogRules;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.scenario.Clause;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.result.EarlierReleases;
 import dev.minos.scenario.internal.result.Limits;
 import dev.minos.scenario.internal.result.NotesJson;

@@ -13,7 +13,7 @@ import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.Condition.Kind;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Capability;
 import dev.minos.system.InProcessSystem;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.LostWrites;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.FakeSystem;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;

@@ -3,11 +3,11 @@ package dev.minos.scenario.internal.shrink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.fault.Plan;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioYaml;
 import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.ClusterAge;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.minos.scenario.internal.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.Progress;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioRun;
+import dev.minos.scenario.internal.run.Progress;
+import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.InProcessSystem;

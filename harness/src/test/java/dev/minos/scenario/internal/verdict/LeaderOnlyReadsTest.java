@@ -3,7 +3,7 @@ package dev.minos.scenario.internal.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.history.Recorder;
-import dev.minos.system.UnexplainedResponses;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Clause;
 import dev.minos.scenario.LostWrites;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.Note.Effect;

@@ -6,7 +6,7 @@ import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.StalenessBound;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.shrink.Rate;

@@ -4,7 +4,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.result.ModeStatus;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Tally;
 import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
-import dev.minos.scenario.Reached;
+import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.shrink.Rate;

@@ -3,7 +3,7 @@ package dev.minos.cli.bench.internal;
 import dev.minos.fault.LocalProcess;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.ProcessGuard;
-import dev.minos.system.Ports;
+import dev.minos.system.internal.host.Ports;
 import dev.minos.system.internal.spi.Lifecycle;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package dev.minos.cli.bench.internal;
 
-import dev.minos.scenario.RecordedLoad;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.run.RecordedLoad;
 import dev.minos.system.MinosSystem;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -6,7 +6,7 @@ import dev.minos.cli.bench.internal.targets.Launcher;
 import dev.minos.cli.bench.internal.targets.RunComparison;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Subcommand;
-import dev.minos.scenario.RecordedLoad;
+import dev.minos.scenario.internal.run.RecordedLoad;
 import dev.minos.system.Build;
 import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;

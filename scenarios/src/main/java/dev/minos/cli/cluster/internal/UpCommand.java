@@ -7,7 +7,7 @@ import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.support.Commands;
-import dev.minos.system.Means;
+import dev.minos.system.internal.host.Means;
 import dev.minos.system.local.LocalCluster;
 import dev.minos.system.local.StateFile;
 import dev.minos.testbed.internal.Places;

@@ -2,7 +2,7 @@ package dev.minos.cli.internal.list;
 
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Suite;
+import dev.minos.scenario.internal.file.Suite;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;

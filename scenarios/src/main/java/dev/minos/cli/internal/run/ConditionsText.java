@@ -3,7 +3,7 @@ package dev.minos.cli.internal.run;
 import dev.minos.scenario.Check;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.Saturation;
+import dev.minos.scenario.internal.record.Saturation;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Figures;
 import dev.minos.system.Guarantee;

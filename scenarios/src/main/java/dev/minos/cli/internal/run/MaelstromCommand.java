@@ -6,7 +6,7 @@ import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.OutOption;
 import dev.minos.cli.internal.support.Subcommand;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Suite;
+import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.maelstrom.MaelstromOptions;
 import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.maelstrom.NodeProgram.Trace;

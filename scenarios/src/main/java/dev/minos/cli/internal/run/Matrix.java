@@ -4,7 +4,7 @@ import dev.minos.checker.Anomaly;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.RunResult;
-import dev.minos.scenario.WriteModeResult;
+import dev.minos.scenario.internal.record.WriteModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.ModeStatus;
 import java.util.ArrayList;

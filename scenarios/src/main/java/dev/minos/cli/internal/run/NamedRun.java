@@ -1,7 +1,7 @@
 package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.testbed.internal.Place;

@@ -1,7 +1,7 @@
 package dev.minos.cli.internal.run;
 
-import dev.minos.scenario.Replay;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -2,15 +2,15 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.Replay;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.shrink.Reproduction;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.minos.cli.internal.run;
 import dev.minos.cli.Main;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
-import dev.minos.system.Means;
+import dev.minos.system.internal.host.Means;
 import dev.minos.testbed.internal.Place;
 import java.io.File;
 import java.io.IOException;

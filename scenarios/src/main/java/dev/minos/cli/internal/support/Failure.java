@@ -4,7 +4,7 @@ import dev.minos.cli.ExitCode;
 import dev.minos.cli.UnreadableInputException;
 import dev.minos.cli.UsageException;
 import dev.minos.history.HistoryFormatException;
-import dev.minos.scenario.Reason;
+import dev.minos.scenario.internal.record.Reason;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.testbed.internal.UnusableException;
 import dev.minos.yaml.FileMistakeException;

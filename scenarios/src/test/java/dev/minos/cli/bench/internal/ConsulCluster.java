@@ -1,6 +1,6 @@
 package dev.minos.cli.bench.internal;
 
-import dev.minos.system.Ports;
+import dev.minos.system.internal.host.Ports;
 import dev.minos.system.internal.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package dev.minos.cli.internal.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.Recovery;
 import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.record.Recovery;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

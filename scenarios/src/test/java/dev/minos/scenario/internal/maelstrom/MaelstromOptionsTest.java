@@ -10,7 +10,7 @@ import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.result.Limits;
 import dev.minos.system.Reply;
 import java.time.Duration;

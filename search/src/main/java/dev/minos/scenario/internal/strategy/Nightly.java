@@ -1,8 +1,8 @@
 package dev.minos.scenario.internal.strategy;
 
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.Suite;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.generate.FaultTemplate;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.Repertoire;

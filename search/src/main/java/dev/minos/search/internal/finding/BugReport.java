@@ -1,7 +1,7 @@
 package dev.minos.search.internal.finding;
 
 import dev.minos.report.internal.html.Formats;
-import dev.minos.scenario.RunDirectory;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.minos.search.internal.finding;
 
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.internal.failure.BeyondPromise;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.generate.FaultFamily;
 import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunEvents;
 import dev.minos.scenario.internal.reuse.SharedCluster;
 import dev.minos.scenario.internal.shrink.CrashRecord;

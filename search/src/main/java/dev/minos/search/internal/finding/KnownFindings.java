@@ -1,10 +1,10 @@
 package dev.minos.search.internal.finding;
 
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.failure.CrashKey;
 import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.file.ScenarioReader;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.status.LogScan;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;

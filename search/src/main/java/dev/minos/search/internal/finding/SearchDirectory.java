@@ -2,7 +2,7 @@ package dev.minos.search.internal.finding;
 
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.Reason;
+import dev.minos.scenario.internal.record.Reason;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

@@ -1,8 +1,8 @@
 package dev.minos.search.internal.finding;
 
-import dev.minos.scenario.Clause;
-import dev.minos.scenario.RunDirectory;
 import dev.minos.scenario.RunResult;
+import dev.minos.scenario.internal.record.Clause;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.shrink.ReplayLine;

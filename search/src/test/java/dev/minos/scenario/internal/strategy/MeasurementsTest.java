@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.fault.internal.language.Services;
-import dev.minos.scenario.Recovery;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -16,6 +15,7 @@ import dev.minos.scenario.internal.generate.Observation;
 import dev.minos.scenario.internal.generate.Observation.Failover;
 import dev.minos.scenario.internal.generate.Observation.Pace;
 import dev.minos.scenario.internal.generate.StoreProfile;
+import dev.minos.scenario.internal.record.Recovery;
 import dev.minos.search.internal.finding.Entry;
 import dev.minos.search.internal.finding.Journal;
 import dev.minos.testing.harness.RunResultBuilder;

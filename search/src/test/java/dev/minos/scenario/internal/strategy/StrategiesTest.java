@@ -12,7 +12,7 @@ import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.DrawContext;
 import dev.minos.scenario.internal.generate.Generator;

@@ -12,7 +12,7 @@ import dev.minos.fault.internal.support.FileStep;
 import dev.minos.fault.internal.support.NthFile;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ScenarioFile;
-import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.generate.ClusterSettings;
 import dev.minos.scenario.internal.generate.Generator;
 import dev.minos.scenario.internal.generate.StoreFacts;

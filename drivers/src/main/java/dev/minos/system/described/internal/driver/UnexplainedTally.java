@@ -1,7 +1,7 @@
 package dev.minos.system.described.internal.driver;
 
-import dev.minos.system.UnexplainedResponses;
 import dev.minos.system.internal.preflight.Excerpt;
+import dev.minos.system.internal.spi.UnexplainedResponses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

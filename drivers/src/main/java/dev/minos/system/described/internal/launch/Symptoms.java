@@ -1,9 +1,9 @@
 package dev.minos.system.described.internal.launch;
 
 import dev.minos.system.LogRules;
-import dev.minos.system.NodeOutput;
 import dev.minos.system.Port;
 import dev.minos.system.Wiring;
+import dev.minos.system.internal.host.NodeOutput;
 import dev.minos.system.internal.preflight.Excerpt;
 import dev.minos.system.internal.startup.LoggedException;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static dev.minos.cli.bench.internal.targets.RunFigures.median;
 
 import dev.minos.cli.bench.internal.targets.Ratio.Target;
 import dev.minos.fault.internal.support.Tools;
-import dev.minos.scenario.Replay;
-import dev.minos.scenario.RunDirectory;
-import dev.minos.scenario.ScenarioYaml;
+import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.shrink.Replay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,53 @@
+package dev.minos.scenario.internal.record;
+
+import dev.minos.scenario.Condition;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a verdict rests on. The maps are keyed by {@link Condition.Kind#text}, {@link #ROUND} or {@link #COMPLETE_ROUND}.
+ *
+ * @param counts how often each situation arose; zero is listed only if the scenario asks for the situation
+ * @param writesReadBack the acknowledged writes of registers whose value a read returned
+ * @param notObserved the scenario's conditions that this system cannot show, each with the reason
+ */
+public record Reached(Map<String, Long> counts, long writesReadBack, Map<String, String> notObserved) {
+    /** Of a run that did not start, or of a release that did not count. */
+    public static final Reached NONE = new Reached(Map.of(), 0, Map.of());
+
+    /** The key of the rounds that began, if the scenario has several. */
+    public static final String ROUND = "round";
+
+    /** The key of those in which every step took effect. */
+    public static final String COMPLETE_ROUND = "complete-round";
+
+    public Reached {
+        counts = Collections.unmodifiableMap(new TreeMap<>(counts));
+        notObserved = Collections.unmodifiableMap(new TreeMap<>(notObserved));
+    }
+
+    /** One line, such as {@code 2 failovers, 3 restarts, 530 writes read back}; empty for {@link #NONE}. */
+    public String text() {
+        List<String> parts = new ArrayList<>();
+        Long rounds = counts.get(ROUND);
+        if (rounds != null) {
+            long complete = counts.getOrDefault(COMPLETE_ROUND, rounds);
+            parts.add(rounds
+                    + (rounds == 1 ? " round" : " rounds")
+                    + (complete < rounds ? " (" + complete + " with every fault)" : ""));
+        }
+        for (Condition.Kind kind : Condition.Kind.values()) {
+            Long count = counts.get(kind.text());
+            if (kind == Condition.Kind.WRITE && writesReadBack > 0) {
+                parts.add(writesReadBack + (writesReadBack == 1 ? " write" : " writes") + " read back");
+            } else if (count != null) {
+                parts.add(kind.counted(count));
+            }
+        }
+        notObserved.forEach((kind, reason) -> parts.add(kind + " not observed (" + reason + ")"));
+        return String.join(", ", parts);
+    }
+}

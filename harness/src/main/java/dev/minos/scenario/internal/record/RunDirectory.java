@@ -1,0 +1,126 @@
+package dev.minos.scenario.internal.record;
+
+import dev.minos.fault.internal.support.Trees;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Where the files of a run are; every statement about the run can be recomputed from them. */
+public record RunDirectory(Path path) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
+
+    /** {@code root/name/time-seed}, made now and for this run alone; {@code root/latest} points to it from now on. */
+    public static RunDirectory create(Path root, String name, Instant now, long seed) throws IOException {
+        Path parent = root.resolve(name);
+        Files.createDirectories(parent);
+        Path path = made(parent, TIME.format(now) + "-" + Long.toUnsignedString(seed));
+        point(root.resolve("latest"), root.relativize(path));
+        return new RunDirectory(path);
+    }
+
+    /** Two runs with the same seed may begin in the same second. */
+    private static Path made(Path parent, String name) throws IOException {
+        for (int number = 1; ; number++) {
+            try {
+                return Files.createDirectory(parent.resolve(number == 1 ? name : name + "-" + number));
+            } catch (FileAlreadyExistsException e) {
+                // The next number, then.
+            }
+        }
+    }
+
+    public Path history() {
+        return path.resolve("history.jsonl");
+    }
+
+    public Path faults() {
+        return path.resolve("faults.jsonl");
+    }
+
+    public Path status() {
+        return path.resolve("status.jsonl");
+    }
+
+    public Path links() {
+        return path.resolve("links.jsonl");
+    }
+
+    public Path run() {
+        return path.resolve("run.json");
+    }
+
+    /** The scenario as it was run. */
+    public Path scenario() {
+        return path.resolve("scenario.yaml");
+    }
+
+    /** The system file that was run; absent for other kinds of system. */
+    public Path system() {
+        return path.resolve("system.yaml");
+    }
+
+    /** The name of the class that made the system; absent for other kinds of system. */
+    public Path systemClass() {
+        return path.resolve("system-class.txt");
+    }
+
+    /** The hosts that the nodes ran on; absent if they ran on this machine. */
+    public Path hosts() {
+        return path.resolve("hosts.yaml");
+    }
+
+    /** The options that named the run's Compose project, one on each line. */
+    public Path compose() {
+        return path.resolve("compose.txt");
+    }
+
+    public Path verdict() {
+        return path.resolve("verdict.json");
+    }
+
+    public Path suite() {
+        return path.resolve("suite.json");
+    }
+
+    public Path junit() {
+        return path.resolve("junit.xml");
+    }
+
+    /** The packets between the nodes, for Wireshark or tcpdump, if they were captured. */
+    public Path packets() {
+        return path.resolve("packets.pcap");
+    }
+
+    public Path nodes() {
+        return path.resolve("nodes");
+    }
+
+    /** Deletes the nodes' data and keeps their logs. For a run that ended as expected. */
+    public void forgetData() throws IOException {
+        if (!Files.isDirectory(nodes())) {
+            return;
+        }
+        try (Stream<Path> homes = Files.list(nodes())) {
+            for (Path home : homes.toList()) {
+                // Faults that damage files keep copies beside them.
+                for (String name : List.of("data", "data.whole", "data.saved")) {
+                    Trees.remove(home.resolve(name));
+                }
+            }
+        }
+    }
+
+    private static void point(Path link, Path target) throws IOException {
+        Path fresh = link.resolveSibling(".latest-" + ProcessHandle.current().pid());
+        Files.deleteIfExists(fresh);
+        Files.createSymbolicLink(fresh, target);
+        AtomicFiles.move(fresh, link);
+    }
+}

@@ -1,0 +1,188 @@
+package dev.minos.scenario.internal.shrink;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.Targets;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.Condition;
+import dev.minos.scenario.Expectation;
+import dev.minos.scenario.ModeResult;
+import dev.minos.scenario.OnlineResult;
+import dev.minos.scenario.RunResult;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
+import dev.minos.scenario.internal.failure.FailureKind;
+import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.file.Suite;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.result.RunVerdict;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A run to replay: the same scenario, seed and load, and every fault at the time at which it really happened, for as
+ * long as it lasted; longer only if a violation ended the run before it was over.
+ *
+ * @param scenario with the faults of the run in place of its own schedule
+ * @param unbroken whether the run had faults and none of them took effect
+ * @param packets whether its nodes were joined by packets, in namespaces
+ * @param verdicts the run's verdict on each mode; empty when it had no verdict
+ * @param outcome the outcome of the whole run; empty when it had no verdict
+ */
+public record Replay(
+        Scenario scenario, boolean unbroken, long seed, boolean packets, Map<String, String> verdicts, String outcome) {
+    /** Which bytes of which file are damaged. */
+    private static final Pattern SEED = Pattern.compile(" seed -?\\d+$");
+
+    public Replay {
+        verdicts = Map.copyOf(verdicts);
+    }
+
+    /** Whether this is the directory of one run (that of a suite holds several). */
+    public static boolean isRun(Path directory) {
+        return Files.exists(directory.resolve("scenario.yaml")) && Files.exists(directory.resolve("faults.jsonl"));
+    }
+
+    public static Replay of(RunDirectory run) throws IOException {
+        Scenario written = withFailoverOfSteps(ScenarioFile.readRecorded(run.scenario()), run);
+        RunInfo facts = RunInfo.read(run.path());
+        Scenario scenario = ScenarioBuilder.of(written, draft -> draft.load = facts.load(draft.load));
+        Duration begun = Duration.ofNanos(facts.begunNanos());
+        RunVerdict verdict = new RecordedRun(run.path()).verdict();
+        OnlineResult.Stop stop = verdict.recorded().online().stop();
+        long stoppedNanos = stop == null ? Long.MAX_VALUE : stop.nanos();
+        // The log counts from the start of the run, a plan from the end of the warm-up.
+        Plan plan = Plan.replayOf(run.faults(), Replay::again, stoppedNanos)
+                .after(begun.plus(scenario.timing().warmUp()).negated());
+        Map<String, String> verdicts = new LinkedHashMap<>();
+        verdict.modes().forEach(mode -> verdicts.put(mode.mode(), mode.verdict().text()));
+        return new Replay(
+                // The recorded times of steps that follow events would miss those events the next time.
+                scenario.plan().isAdaptive() || scenario.rounds() > 1
+                        ? scenario.following(scenario.name(), scenario.plan())
+                        : scenario.following(
+                                scenario.name(), plan, after(scenario, plan, ended(facts.endedNanos(), begun))),
+                scenario.breaks() && plan.steps().isEmpty(),
+                facts.seedNumber(),
+                facts.isInNamespaces(),
+                verdicts,
+                Files.exists(run.verdict()) || verdict.conclusion() == Conclusion.VIOLATED
+                        ? verdict.conclusion().text()
+                        : "");
+    }
+
+    /** A plan has no conditions. The failover for which steps were held becomes one of the whole replay. */
+    private static Scenario withFailoverOfSteps(Scenario scenario, RunDirectory run) throws IOException {
+        Condition failover = new Condition(Condition.Kind.FAILOVER, 1);
+        RunVerdict stored = new RecordedRun(run.path()).stored();
+        boolean wasSpared = stored.conclusion() == Conclusion.EXPECTED
+                && stored.recorded().conditions().reached().counts().getOrDefault(failover.text(), 0L) == 0;
+        return !scenario.asksFor(failover.kind()) || wasSpared
+                ? scenario
+                : ScenarioBuilder.of(
+                        scenario,
+                        draft -> draft.reach = Stream.concat(draft.reach.stream(), Stream.of(failover))
+                                .distinct()
+                                .toList());
+    }
+
+    /** How long its clients were at work; zero when the run never came to its end. */
+    private static Duration ended(long endedNanos, Duration begun) {
+        return endedNanos == 0 ? Duration.ZERO : Duration.ofNanos(endedNanos).minus(begun);
+    }
+
+    /** How long it went on after the last fault: a run that ends when something has been seen may have ended sooner. */
+    private static Duration after(Scenario scenario, Plan plan, Duration atWork) {
+        boolean endsEarly = scenario.until() != null
+                || plan.isAdaptive()
+                || !scenario.stopAt().isEmpty()
+                || scenario.timing().endless();
+        Duration time = endsEarly
+                ? atWork.minus(scenario.timing().warmUp())
+                : scenario.timing().time();
+        Duration left = time.minus(plan.length());
+        return left.compareTo(Scenario.SHORTEST_END) < 0 ? Scenario.SHORTEST_END : left;
+    }
+
+    /**
+     * What was drawn stays as it was drawn. What was aimed at a role is aimed at whoever plays it now: nobody decides which
+     * node is elected, and cutting off a node that does not lead this time would be another fault.
+     */
+    private static String again(String intent, String realised) {
+        if (!Targets.dependOnALeader(Fault.parse(intent)) && Alias.in(intent).isEmpty()) {
+            return realised;
+        }
+        Matcher drawn = SEED.matcher(realised);
+        return drawn.find() && !SEED.matcher(intent).find() ? intent + drawn.group() : intent;
+    }
+
+    /** The suite that replays it this many times. */
+    public Suite times(int number) {
+        List<Scenario> again = new ArrayList<>();
+        for (int i = 1; i <= number; i++) {
+            String name = scenario.name() + "-" + i;
+            again.add(ScenarioBuilder.of(scenario, draft -> draft.name = name).withSeed(null));
+        }
+        return new Suite("replay", "Replay of the faults of a recorded run.", again);
+    }
+
+    /**
+     * How often each mode got the same verdict as in the run, a line for each; and the whole run, if it was not as
+     * expected. A mode of which nothing is expected has no line, since a fixed store may still violate it.
+     */
+    public List<String> compared(List<RunResult> results) {
+        List<String> lines = new ArrayList<>();
+        if (!outcome.isEmpty() && !outcome.equals(Conclusion.EXPECTED.text())) {
+            List<RunResult> alike = results.stream()
+                    .filter(result -> result.conclusion().text().equals(outcome))
+                    .toList();
+            long same = alike.stream().filter(this::hasSymptom).count();
+            lines.add(again("the run", outcome, same, results.size())
+                    + (same == alike.size() ? "" : " (" + (alike.size() - same) + " failed in another way)"));
+        }
+        verdicts.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
+            List<ModeResult> modes = results.stream()
+                    .flatMap(result -> result.modes().stream())
+                    .filter(mode -> mode.mode().equals(entry.getKey()))
+                    .toList();
+            Expectation expected = modes.isEmpty()
+                    ? scenario.expected(entry.getKey())
+                    : modes.get(0).expectation();
+            long same = modes.stream()
+                    .filter(mode -> mode.verdict().text().equals(entry.getValue()))
+                    .count();
+            boolean isMeant =
+                    expected == Expectation.VIOLATION && entry.getValue().equals(ModeResult.Word.VIOLATED.text());
+            if (expected != Expectation.ANY) {
+                lines.add(again(
+                        entry.getKey(), entry.getValue() + (isMeant ? ", as expected" : ""), same, results.size()));
+            }
+        });
+        return lines;
+    }
+
+    private boolean hasSymptom(RunResult result) {
+        try {
+            return FailureKind.isShownBy(scenario.symptom(), result.directory());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String again(String what, String verdict, long same, int runs) {
+        return String.format("%-12s was %s; reproduced in %d of %d", what, verdict, same, runs);
+    }
+}
