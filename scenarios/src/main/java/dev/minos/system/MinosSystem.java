@@ -1,5 +1,6 @@
 package dev.minos.system;
 
+import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.fault.RaftControl;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.fault.internal.support.Trees;

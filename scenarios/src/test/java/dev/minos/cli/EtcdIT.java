@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.drivers.ShippedSystems;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
-import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.minos.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.drivers.ShippedSystems;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
-import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;

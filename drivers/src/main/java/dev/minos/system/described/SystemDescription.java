@@ -1,5 +1,23 @@
 package dev.minos.system.described;
 
+import dev.minos.drivers.admin.Operation;
+import dev.minos.drivers.driver.Connector;
+import dev.minos.drivers.driver.Driver;
+import dev.minos.drivers.driver.DriverClient;
+import dev.minos.drivers.driver.Nodes;
+import dev.minos.drivers.driver.Primaries;
+import dev.minos.drivers.driver.StoreAccess;
+import dev.minos.drivers.driver.UnexplainedTally;
+import dev.minos.drivers.driver.WriteMode;
+import dev.minos.drivers.external.FaultCommands;
+import dev.minos.drivers.file.Traits;
+import dev.minos.drivers.launch.Checks;
+import dev.minos.drivers.launch.ComposeSettings;
+import dev.minos.drivers.launch.ElectionTimeout;
+import dev.minos.drivers.launch.Launch;
+import dev.minos.drivers.launch.SecondBuild;
+import dev.minos.drivers.launch.Statuses;
+import dev.minos.drivers.launch.Surroundings;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.system.Capability;
@@ -7,24 +25,6 @@ import dev.minos.system.LogRules;
 import dev.minos.system.Port;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemFactory;
-import dev.minos.system.described.internal.admin.Operation;
-import dev.minos.system.described.internal.driver.Connector;
-import dev.minos.system.described.internal.driver.Driver;
-import dev.minos.system.described.internal.driver.DriverClient;
-import dev.minos.system.described.internal.driver.Nodes;
-import dev.minos.system.described.internal.driver.Primaries;
-import dev.minos.system.described.internal.driver.StoreAccess;
-import dev.minos.system.described.internal.driver.UnexplainedTally;
-import dev.minos.system.described.internal.driver.WriteMode;
-import dev.minos.system.described.internal.external.FaultCommands;
-import dev.minos.system.described.internal.file.Traits;
-import dev.minos.system.described.internal.launch.Checks;
-import dev.minos.system.described.internal.launch.ComposeSettings;
-import dev.minos.system.described.internal.launch.ElectionTimeout;
-import dev.minos.system.described.internal.launch.Launch;
-import dev.minos.system.described.internal.launch.SecondBuild;
-import dev.minos.system.described.internal.launch.Statuses;
-import dev.minos.system.described.internal.launch.Surroundings;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
 import java.io.IOException;
@@ -240,19 +240,19 @@ public final class SystemDescription {
 
     /** Null for a cluster that is already running. */
     @Nullable
-    Launch launch() {
+    public Launch launch() {
         return launch;
     }
 
-    FaultCommands faults() {
+    public FaultCommands faults() {
         return faults;
     }
 
-    Map<String, Operation> operationsByName() {
+    public Map<String, Operation> operationsByName() {
         return operations;
     }
 
-    void requireNoFilesOfNodes() throws IOException {
+    public void requireNoFilesOfNodes() throws IOException {
         List<Checks.Check> commands = new ArrayList<>(checks.all());
         operations.values().forEach(operation -> commands.addAll(operation.commands()));
         for (Checks.Check command : commands) {
@@ -260,7 +260,7 @@ public final class SystemDescription {
         }
     }
 
-    ComposeSettings compose() {
+    public ComposeSettings compose() {
         return compose;
     }
 
@@ -269,16 +269,16 @@ public final class SystemDescription {
         return Objects.requireNonNullElse(checks.startWithin(), usual);
     }
 
-    Checks checks() {
+    public Checks checks() {
         return checks;
     }
 
-    Statuses statuses(Connector connector, Nodes nodes) {
+    public Statuses statuses(Connector connector, Nodes nodes) {
         return new Statuses(
                 checks, launch, connector, driver.capabilities().contains(Capability.LEADER), nodes, capabilities);
     }
 
-    StoreAccess access(Connector connector, Nodes nodes, UnaryOperator<DriverClient> wrapper) {
+    public StoreAccess access(Connector connector, Nodes nodes, UnaryOperator<DriverClient> wrapper) {
         Map<String, Connector> writers = new HashMap<>();
         writeModes.forEach(
                 mode -> writers.put(mode.declared().name(), mode.driver().connect(nodes)));
@@ -295,7 +295,7 @@ public final class SystemDescription {
                 new Primaries());
     }
 
-    Driver driver() {
+    public Driver driver() {
         return driver;
     }
 }

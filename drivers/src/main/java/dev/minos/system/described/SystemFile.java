@@ -1,26 +1,26 @@
 package dev.minos.system.described;
 
+import dev.minos.drivers.admin.Operation;
+import dev.minos.drivers.driver.Driver;
+import dev.minos.drivers.driver.DriverKind;
+import dev.minos.drivers.driver.Endpoints;
+import dev.minos.drivers.driver.Fields;
+import dev.minos.drivers.driver.NodeShape;
+import dev.minos.drivers.external.FaultCommandReader;
+import dev.minos.drivers.external.FaultCommands;
+import dev.minos.drivers.file.CapabilityReader;
+import dev.minos.drivers.file.ComposeReader;
+import dev.minos.drivers.file.Drivers;
+import dev.minos.drivers.file.LaunchReader;
+import dev.minos.drivers.file.LogReader;
+import dev.minos.drivers.file.PortReader;
+import dev.minos.drivers.file.PromiseReader;
+import dev.minos.drivers.file.WriteModeReader;
+import dev.minos.drivers.launch.Launch;
+import dev.minos.drivers.launch.Placeholders;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.Port;
-import dev.minos.system.described.internal.admin.Operation;
-import dev.minos.system.described.internal.driver.Driver;
-import dev.minos.system.described.internal.driver.DriverKind;
-import dev.minos.system.described.internal.driver.Endpoints;
-import dev.minos.system.described.internal.driver.Fields;
-import dev.minos.system.described.internal.driver.NodeShape;
-import dev.minos.system.described.internal.external.FaultCommandReader;
-import dev.minos.system.described.internal.external.FaultCommands;
-import dev.minos.system.described.internal.file.CapabilityReader;
-import dev.minos.system.described.internal.file.ComposeReader;
-import dev.minos.system.described.internal.file.Drivers;
-import dev.minos.system.described.internal.file.LaunchReader;
-import dev.minos.system.described.internal.file.LogReader;
-import dev.minos.system.described.internal.file.PortReader;
-import dev.minos.system.described.internal.file.PromiseReader;
-import dev.minos.system.described.internal.file.WriteModeReader;
-import dev.minos.system.described.internal.launch.Launch;
-import dev.minos.system.described.internal.launch.Placeholders;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -65,7 +65,7 @@ public final class SystemFile {
         return parse(file.toString(), YamlMap.textOf(file));
     }
 
-    static SystemDescription parse(String file, String text) {
+    public static SystemDescription parse(String file, String text) {
         YamlMap yaml = YamlMap.parse(file, text);
         DriverKind kind = Drivers.of(yaml);
         Drivers.refuseKeysOfOthers(yaml, kind, KEYS);

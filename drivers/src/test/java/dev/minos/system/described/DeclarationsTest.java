@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.drivers.ShippedSystems;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.Port;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.minos.drivers.http.DescribedClient;
+import dev.minos.drivers.http.HttpDriver;
 import dev.minos.history.Outcome;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.described.internal.http.DescribedClient;
-import dev.minos.system.described.internal.http.HttpDriver;
 import dev.minos.testing.RefusingPort;
 import java.io.IOException;
 import java.io.OutputStream;

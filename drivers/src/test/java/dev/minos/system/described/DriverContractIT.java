@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.drivers.DescribedSystem;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.scenario.Cause;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.drivers.external.FaultCommandReader;
 import dev.minos.fault.Fault;
-import dev.minos.system.described.internal.external.FaultCommandReader;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.minos.system.described;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.drivers.driver.Nodes;
 import dev.minos.fault.RaftControl;
-import dev.minos.system.described.internal.driver.Nodes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.drivers.http.OperationReader;
+import dev.minos.drivers.http.RequestReader;
+import dev.minos.drivers.http.ResponseRule;
 import dev.minos.system.ReadMode;
-import dev.minos.system.described.internal.http.OperationReader;
-import dev.minos.system.described.internal.http.RequestReader;
-import dev.minos.system.described.internal.http.ResponseRule;
 import java.io.File;
 import java.io.IOException;
 import java.util.HashSet;

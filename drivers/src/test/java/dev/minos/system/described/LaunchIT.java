@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.drivers.DescribedSystem;
+import dev.minos.drivers.preflight.DescriptionMismatchException;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
@@ -17,7 +19,6 @@ import dev.minos.fault.internal.support.Directories;
 import dev.minos.fault.internal.support.Tools;
 import dev.minos.system.Rig;
 import dev.minos.system.internal.host.NodeOutput;
-import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.Sends;
 import dev.minos.system.internal.spi.SystemFileException;
 import dev.minos.testing.Await;

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.drivers.DrivenSystem;
+import dev.minos.drivers.preflight.DescriptionMismatchException;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.preflight.DescriptionMismatchException;
 import dev.minos.system.internal.spi.Logs;
 import dev.minos.testing.TakesLong;
 import dev.minos.yaml.FileMistakeException;

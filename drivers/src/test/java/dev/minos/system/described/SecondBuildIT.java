@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.drivers.DescribedSystem;
 import dev.minos.fault.Effect;
 import dev.minos.fault.Fault;
 import dev.minos.fault.internal.support.Builds;

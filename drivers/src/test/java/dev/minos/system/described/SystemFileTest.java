@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.drivers.driver.DriverKind;
+import dev.minos.drivers.file.Drivers;
 import dev.minos.system.Capability;
 import dev.minos.system.LogRules;
 import dev.minos.system.ReadMode;
-import dev.minos.system.described.internal.driver.DriverKind;
-import dev.minos.system.described.internal.file.Drivers;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.nio.file.Path;

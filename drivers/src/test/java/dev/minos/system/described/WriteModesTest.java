@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.drivers.DrivenSystem;
 import dev.minos.system.internal.spi.WriteModes;
 import dev.minos.yaml.FileMistakeException;
 import java.util.List;

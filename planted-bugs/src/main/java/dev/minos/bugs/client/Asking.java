@@ -1,6 +1,6 @@
 package dev.minos.bugs.client;
 
-import dev.minos.system.HttpExchange.Answer;
+import dev.minos.drivers.driver.HttpExchange.Answer;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;

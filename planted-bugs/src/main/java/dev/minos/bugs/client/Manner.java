@@ -1,6 +1,6 @@
 package dev.minos.bugs.client;
 
-import dev.minos.system.HttpExchange;
+import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.system.MinosSystem;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;

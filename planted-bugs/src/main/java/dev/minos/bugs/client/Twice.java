@@ -1,6 +1,6 @@
 package dev.minos.bugs.client;
 
-import dev.minos.system.HttpExchange.Answer;
+import dev.minos.drivers.driver.HttpExchange.Answer;
 import dev.minos.system.SystemClient;
 import dev.minos.system.internal.minos.MinosClient;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.minos.system.local;
 
+import dev.minos.drivers.compose.ComposeSystem;
 import dev.minos.fault.Fault;
 import dev.minos.fault.FaultLog;
 import dev.minos.fault.Injection;
@@ -13,7 +14,6 @@ import dev.minos.system.Request;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.minos.ComposedMinos;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,6 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
@@ -16,7 +17,6 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.hosts.HostsFile;
-import dev.minos.system.internal.maelstrom.NodeProgram;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;

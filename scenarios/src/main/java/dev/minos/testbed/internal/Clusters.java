@@ -1,5 +1,6 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.preflight.Probeable;
 import dev.minos.fault.Need;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.record.RunDirectory;
@@ -7,7 +8,6 @@ import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.SpreadKeys;
 import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.preflight.Probeable;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,10 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.compose.ComposeSystem;
+import dev.minos.drivers.compose.ContainerFaults;
+import dev.minos.drivers.compose.Engine;
+import dev.minos.drivers.compose.ProjectLayout;
+import dev.minos.drivers.compose.Roles;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
@@ -8,11 +13,6 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.hosts.HostsFile;
-import dev.minos.system.internal.compose.ComposeSystem;
-import dev.minos.system.internal.compose.ContainerFaults;
-import dev.minos.system.internal.compose.Engine;
-import dev.minos.system.internal.compose.Layout;
-import dev.minos.system.internal.compose.Roles;
 import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,14 +30,19 @@ import org.jspecify.annotations.Nullable;
  * @param arguments the options that select it, which each run records
  */
 public record ComposeProject(
-        Store store, Contents contents, Engine engine, Layout layout, List<String> arguments, Consumer<String> told)
+        Store store,
+        Contents contents,
+        Engine engine,
+        ProjectLayout layout,
+        List<String> arguments,
+        Consumer<String> told)
         implements Place {
     static final String UNSUPPORTED = "--compose works with a system file or Minos' own nodes, and without --hosts.";
     static final String FILE = "--compose=";
     static final String NODE = "--compose-nodes=";
 
     /** A store in containers: how its services are recognised, what it offers there, and how it is asked. */
-    public record Contents(Layout.Store known, StoreTraits traits, Maker maker) {}
+    public record Contents(ProjectLayout.Store known, StoreTraits traits, Maker maker) {}
 
     public interface Maker {
         ComposeSystem make(ComposeSystem.Site site) throws IOException;
@@ -54,7 +59,7 @@ public record ComposeProject(
         Contents contents = place.inContainers(nodes);
         Engine engine = Engine.find();
         Roles roles = read == null ? Roles.of(engine, files) : read;
-        Layout layout = new Layout(roles, contents.known());
+        ProjectLayout layout = new ProjectLayout(roles, contents.known());
         Set<String> said = ConcurrentHashMap.newKeySet();
         Consumer<String> told =
                 line -> Stream.of(line).filter(said::add).forEach(once -> System.err.println("compose  " + once));
@@ -62,7 +67,7 @@ public record ComposeProject(
         List<String> chosen = nodes;
         if (!layout.doubtful().isEmpty()) {
             chosen = new Trial(engine, roles, contents, told).nodes(layout.entries(layout.nodes()), layout.doubtful());
-            layout = new Layout(roles, contents.known().withNodes(chosen));
+            layout = new ProjectLayout(roles, contents.known().withNodes(chosen));
         }
         SystemDescription description = place.store().description();
         told.accept((description == null ? Places.MINOS : description.name()) + ": " + layout);

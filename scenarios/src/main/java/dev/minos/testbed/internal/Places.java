@@ -1,13 +1,13 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.ShippedSystems;
+import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemFactory;
-import dev.minos.system.described.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.described.SystemFile;
 import dev.minos.system.hosts.HostsFile;
-import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;

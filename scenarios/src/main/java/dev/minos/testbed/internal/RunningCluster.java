@@ -1,12 +1,12 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.DrivenSystem;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.described.DrivenSystem;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.hosts.HostsFile;
 import dev.minos.system.internal.host.Means;

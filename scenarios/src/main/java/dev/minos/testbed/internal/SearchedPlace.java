@@ -1,5 +1,6 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
@@ -12,7 +13,6 @@ import dev.minos.scenario.internal.generate.Repertoire;
 import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.search.internal.SearchedSystem;
 import dev.minos.system.Capability;
-import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;

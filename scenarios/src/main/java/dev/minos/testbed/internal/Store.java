@@ -1,5 +1,9 @@
 package dev.minos.testbed.internal;
 
+import dev.minos.drivers.ComposedSystem;
+import dev.minos.drivers.DescribedSystem;
+import dev.minos.drivers.compose.ProjectLayout;
+import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.fault.AdminFault;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
@@ -15,11 +19,7 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.described.ComposedSystem;
-import dev.minos.system.described.DescribedSystem;
 import dev.minos.system.described.SystemDescription;
-import dev.minos.system.internal.compose.Layout;
-import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.system.internal.minos.ComposedMinos;
 import dev.minos.system.internal.minos.Priming;
 import dev.minos.system.internal.minos.SafeLease;
@@ -123,7 +123,7 @@ public interface Store {
         @Override
         public ComposeProject.Contents inContainers(List<String> nodes) {
             return new ComposeProject.Contents(
-                    new Layout.Store(Places.MINOS, Map.of("http", 8080), nodes),
+                    new ProjectLayout.Store(Places.MINOS, Map.of("http", 8080), nodes),
                     TraitNames.parse(FACTORY.readModes(), ComposedMinos.CAPABILITIES),
                     ComposedMinos::new);
         }

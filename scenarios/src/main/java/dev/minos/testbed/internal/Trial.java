@@ -1,13 +1,13 @@
 package dev.minos.testbed.internal;
 
-import static dev.minos.system.internal.compose.Roles.where;
+import static dev.minos.drivers.compose.Roles.where;
 
+import dev.minos.drivers.compose.ComposeSystem;
+import dev.minos.drivers.compose.Engine;
+import dev.minos.drivers.compose.ProjectLayout;
+import dev.minos.drivers.compose.Roles;
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.system.Capability;
-import dev.minos.system.internal.compose.ComposeSystem;
-import dev.minos.system.internal.compose.Engine;
-import dev.minos.system.internal.compose.Layout;
-import dev.minos.system.internal.compose.Roles;
 import dev.minos.system.internal.spi.Lifecycle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ record Trial(Engine engine, Roles roles, ComposeProject.Contents contents, Consu
     /** The nodes, as {@code --compose-nodes} would name them. Only a set that has become ready is returned. */
     List<String> nodes(List<String> nodes, List<String> doubtful) throws IOException {
         String doubt = "The file does not show whether these are nodes: " + String.join(", ", doubtful);
-        Layout layout = new Layout(roles, contents.known().withNodes(nodes));
+        ProjectLayout layout = new ProjectLayout(roles, contents.known().withNodes(nodes));
         told.accept(doubt + ". Starting the project to ask them.");
         List<String> left = new ArrayList<>(nodes);
         Path logs = Files.createTempDirectory("minos-trial");

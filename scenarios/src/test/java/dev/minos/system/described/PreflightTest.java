@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.drivers.DrivenSystem;
+import dev.minos.drivers.driver.Connector;
+import dev.minos.drivers.driver.DescribedTarget;
+import dev.minos.drivers.driver.Endpoints;
+import dev.minos.drivers.preflight.DescriptionMismatchException;
+import dev.minos.drivers.preflight.Preflight;
 import dev.minos.system.described.MockStore.Quirk;
-import dev.minos.system.described.internal.driver.Connector;
-import dev.minos.system.described.internal.driver.DescribedTarget;
-import dev.minos.system.described.internal.driver.Endpoints;
-import dev.minos.system.internal.preflight.DescriptionMismatchException;
-import dev.minos.system.internal.preflight.Preflight;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.fault.internal.support.Tools;
-import dev.minos.system.internal.maelstrom.NodeProgram;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.net.InetAddress;

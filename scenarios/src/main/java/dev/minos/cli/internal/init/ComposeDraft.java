@@ -1,10 +1,10 @@
 package dev.minos.cli.internal.init;
 
-import dev.minos.system.described.ShippedSystems;
+import dev.minos.drivers.ShippedSystems;
+import dev.minos.drivers.compose.Engine;
+import dev.minos.drivers.compose.ProjectLayout;
+import dev.minos.drivers.compose.Roles;
 import dev.minos.system.described.SystemDescription;
-import dev.minos.system.internal.compose.Engine;
-import dev.minos.system.internal.compose.Layout;
-import dev.minos.system.internal.compose.Roles;
 import dev.minos.testbed.internal.ComposeProject;
 import dev.minos.testbed.internal.Places;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class ComposeDraft {
             return fromShipped(known, names(project.layout()));
         }
         roles.notes().forEach(out::println);
-        Layout layout = new Layout(roles, Layout.Store.UNKNOWN.withNodes(nodes));
+        ProjectLayout layout = new ProjectLayout(roles, ProjectLayout.Store.UNKNOWN.withNodes(nodes));
         if (!layout.doubtful().isEmpty()) {
             throw roles.unclear("These may or may not be nodes: " + String.join(", ", layout.doubtful()));
         }
@@ -62,7 +62,7 @@ public final class ComposeDraft {
                                 "(?m)^compose: \\{", Matcher.quoteReplacement("compose: {nodes: " + nodes + ", "));
     }
 
-    private static String fromTemplate(Layout layout) {
+    private static String fromTemplate(ProjectLayout layout) {
         String text = Template.SYSTEM.text();
         return text.substring(0, text.indexOf("# TODO: the command"))
                 + "# TODO: check the services that are the nodes, and the port on which each serves clients in its container.\n"
@@ -70,7 +70,7 @@ public final class ComposeDraft {
                 + text.substring(text.indexOf("# TODO: a request"));
     }
 
-    private static String names(Layout layout) {
+    private static String names(ProjectLayout layout) {
         return "['" + String.join("', '", layout.entries(layout.nodes())) + "']";
     }
 }

@@ -1,6 +1,7 @@
 package dev.minos.cli.internal.list;
 
 import dev.minos.cli.internal.support.LinuxCommands;
+import dev.minos.drivers.compose.ContainerFaults;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
@@ -8,7 +9,6 @@ import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.machine.FaultRow;
 import dev.minos.fault.internal.machine.Machine;
 import dev.minos.scenario.internal.fit.FaultSupport;
-import dev.minos.system.internal.compose.ContainerFaults;
 import dev.minos.testbed.internal.Links;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Prerequisites;

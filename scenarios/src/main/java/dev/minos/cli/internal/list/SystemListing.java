@@ -1,6 +1,6 @@
 package dev.minos.cli.internal.list;
 
-import dev.minos.system.described.ShippedSystems;
+import dev.minos.drivers.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import java.io.PrintWriter;
 

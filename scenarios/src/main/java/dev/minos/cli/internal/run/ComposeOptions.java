@@ -2,8 +2,8 @@ package dev.minos.cli.internal.run;
 
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.init.ComposeDraft;
-import dev.minos.system.internal.compose.Engine;
-import dev.minos.system.internal.compose.Roles;
+import dev.minos.drivers.compose.Engine;
+import dev.minos.drivers.compose.Roles;
 import dev.minos.testbed.internal.ComposeProject;
 import dev.minos.testbed.internal.Place;
 import dev.minos.testbed.internal.Places;

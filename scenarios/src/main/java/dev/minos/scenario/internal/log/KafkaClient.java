@@ -5,13 +5,13 @@ import static dev.minos.scenario.internal.log.KafkaClients.COMMIT;
 import static dev.minos.system.internal.spi.Logs.POLL;
 import static dev.minos.system.internal.spi.Logs.SEND;
 
+import dev.minos.drivers.maelstrom.Rpc;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.ClientSession.Invocation;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadClients;
 import dev.minos.system.Reply;
-import dev.minos.system.internal.maelstrom.Rpc;
 import dev.minos.system.internal.spi.Logs;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.maelstrom;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckResult;
+import dev.minos.drivers.maelstrom.Rpc;
 import dev.minos.fault.NodeProcess;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
@@ -10,7 +11,6 @@ import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Reply;
-import dev.minos.system.internal.maelstrom.Rpc;
 import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;
 import java.util.List;

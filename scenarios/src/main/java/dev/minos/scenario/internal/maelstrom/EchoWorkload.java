@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.maelstrom;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckResult;
+import dev.minos.drivers.maelstrom.Rpc;
 import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
@@ -11,7 +12,6 @@ import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
-import dev.minos.system.internal.maelstrom.Rpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

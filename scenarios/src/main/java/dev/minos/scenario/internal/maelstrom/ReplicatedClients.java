@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.maelstrom;
 
+import dev.minos.drivers.maelstrom.Rpc;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ClientSession;
@@ -8,7 +9,6 @@ import dev.minos.scenario.WorkloadClients;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.scenario.internal.status.FailureSource;
 import dev.minos.system.Reply;
-import dev.minos.system.internal.maelstrom.Rpc;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Sends;
 import java.time.Duration;

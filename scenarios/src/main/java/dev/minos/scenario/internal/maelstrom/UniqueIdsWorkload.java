@@ -2,12 +2,12 @@ package dev.minos.scenario.internal.maelstrom;
 
 import dev.minos.checker.Invariants;
 import dev.minos.checker.Models;
+import dev.minos.drivers.maelstrom.Rpc;
 import dev.minos.scenario.ClientSession;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.WorkloadDefinition;
 import dev.minos.scenario.WorkloadRun;
 import dev.minos.system.Reply;
-import dev.minos.system.internal.maelstrom.Rpc;
 import java.util.List;
 import java.util.Map;
 

@@ -1,11 +1,11 @@
 package dev.minos.system.internal.minos;
 
+import dev.minos.drivers.compose.ComposeSystem;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.LogRules;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.compose.ComposeSystem;
 import dev.minos.system.internal.spi.ExactWorkloads;
 import java.io.IOException;
 import java.time.Duration;

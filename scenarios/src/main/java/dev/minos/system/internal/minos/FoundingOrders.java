@@ -1,6 +1,6 @@
 package dev.minos.system.internal.minos;
 
-import dev.minos.system.HttpExchange;
+import dev.minos.drivers.driver.HttpExchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

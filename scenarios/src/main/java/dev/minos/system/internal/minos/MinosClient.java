@@ -3,7 +3,7 @@ package dev.minos.system.internal.minos;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.system.HttpExchange;
+import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;

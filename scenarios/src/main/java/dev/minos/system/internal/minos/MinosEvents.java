@@ -1,11 +1,11 @@
 package dev.minos.system.internal.minos;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.kv.client.internal.sse.EventParser;
 import dev.minos.system.EventStream;
 import dev.minos.system.EventStream.ForgottenException;
 import dev.minos.system.EventStream.Told;
-import dev.minos.system.HttpExchange;
 import dev.minos.system.internal.spi.EventQueue;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static dev.minos.system.internal.minos.MinosClient.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.fault.Failpoint;
 import dev.minos.fault.RaftControl;
-import dev.minos.system.HttpExchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

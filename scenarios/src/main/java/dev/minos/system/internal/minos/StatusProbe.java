@@ -1,7 +1,7 @@
 package dev.minos.system.internal.minos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.system.HttpExchange;
+import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.system.NodeStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package dev.minos.cli.internal.init;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.system.described.ComposedSystem;
-import dev.minos.system.described.ShippedSystems;
+import dev.minos.drivers.ComposedSystem;
+import dev.minos.drivers.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.described.SystemFile;
 import java.io.IOException;

@@ -1,8 +1,0 @@
-/**
- * Faults in a cluster that is already running, through the commands of its system file. {@link FaultCommands} is what
- * the file says; {@link ExternalFaults} applies it to one cluster.
- */
-@NullMarked
-package dev.minos.system.described.internal.external;
-
-import org.jspecify.annotations.NullMarked;

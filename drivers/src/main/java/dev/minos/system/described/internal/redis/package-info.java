@@ -1,5 +1,0 @@
-/** The driver for Redis and other stores that speak RESP. Start at {@code RedisClient}. Not API. */
-@NullMarked
-package dev.minos.system.described.internal.redis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs a private copy of a user's Compose project and injects faults into its containers. Start at {@code ComposeSystem}. */
-@NullMarked
-package dev.minos.system.internal.compose;
-
-import org.jspecify.annotations.NullMarked;

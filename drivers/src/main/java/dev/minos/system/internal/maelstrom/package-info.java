@@ -1,5 +1,0 @@
-/** Maelstrom node programs as a system under test. Start at {@code MaelstromSystem}. Not API. */
-@NullMarked
-package dev.minos.system.internal.maelstrom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Checks a system file against a healthy cluster before any scenario runs. Start at {@code Preflight}. */
-@NullMarked
-package dev.minos.system.internal.preflight;
-
-import org.jspecify.annotations.NullMarked;

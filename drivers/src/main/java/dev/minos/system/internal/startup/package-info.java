@@ -1,5 +1,0 @@
-/** Explains why a described cluster is not ready, and decides when waiting is pointless. Start at {@code StartupWatch}. */
-@NullMarked
-package dev.minos.system.internal.startup;
-
-import org.jspecify.annotations.NullMarked;
