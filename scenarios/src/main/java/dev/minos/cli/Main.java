@@ -7,7 +7,6 @@ import dev.minos.cli.internal.support.CommandLogging;
 import dev.minos.cli.internal.support.Failure;
 import dev.minos.cli.internal.support.LinuxCommands;
 import dev.minos.scenario.internal.record.MinosVersion;
-import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.search.internal.finding.KnownFindings;
+import dev.minos.search.finding.KnownFindings;
 import dev.minos.system.internal.host.Ports;
 import dev.minos.testing.Await;
 import java.io.IOException;

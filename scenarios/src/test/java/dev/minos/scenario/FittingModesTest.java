@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.strategy.Nightly;
+import dev.minos.search.generate.Repertoire;
+import dev.minos.search.strategy.Nightly;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
 import dev.minos.system.MinosFactory;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Fault;
-import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.strategy.Nightly;
+import dev.minos.search.generate.Repertoire;
+import dev.minos.search.strategy.Nightly;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.internal.spi.TraitNames;

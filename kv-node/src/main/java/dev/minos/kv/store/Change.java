@@ -1,6 +1,5 @@
 package dev.minos.kv.store;
 
-import dev.minos.kv.store.consul.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.kv.store.consul.Answer;
-import dev.minos.kv.store.consul.Attributes;
 import dev.minos.kv.store.consul.LockSession;
 import dev.minos.kv.store.consul.Operation;
 import dev.minos.kv.store.consul.Operation.Verb;

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.kv.store.consul.Attributes;
 import dev.minos.kv.store.consul.LockSession;
 import dev.minos.kv.store.consul.Operation;
 import dev.minos.kv.store.consul.Operation.Verb;

@@ -10,7 +10,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.FailureKind;
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.generate.WorkloadSource;
+import dev.minos.search.generate.WorkloadSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

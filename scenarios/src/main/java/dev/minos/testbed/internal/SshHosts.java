@@ -2,7 +2,7 @@ package dev.minos.testbed.internal;
 
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.scenario.internal.strategy.Upgrades;
+import dev.minos.search.strategy.Upgrades;
 import dev.minos.system.Build;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemUnderTest;

@@ -12,7 +12,7 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.run.SuiteRun;
-import dev.minos.scenario.internal.strategy.Nightly;
+import dev.minos.search.strategy.Nightly;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.support.Builds;
 import dev.minos.scenario.Fitting;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.strategy.Upgrades;
+import dev.minos.search.strategy.Upgrades;
 import dev.minos.system.Build;
 import dev.minos.system.Capability;
 import dev.minos.system.described.SystemDescription;

@@ -2,9 +2,9 @@ package dev.minos.kv.http.request;
 
 import dev.minos.kv.http.Durations;
 import dev.minos.kv.raft.group.LogClock;
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
-import dev.minos.kv.store.consul.Attributes;
 import dev.minos.kv.store.state.LogTime;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package dev.minos.kv.store.consul;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Page;

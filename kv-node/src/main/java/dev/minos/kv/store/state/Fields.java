@@ -1,9 +1,9 @@
 package dev.minos.kv.store.state;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Session;
-import dev.minos.kv.store.consul.Attributes;
 import dev.minos.kv.store.txn.Transaction;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,8 +1,8 @@
 package dev.minos.kv.store.state;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
-import dev.minos.kv.store.consul.Attributes;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.minos.kv.store.state;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result.Rejected.Reason;
-import dev.minos.kv.store.consul.Attributes;
 import dev.minos.kv.store.consul.LockSession;
 import dev.minos.kv.store.txn.State;
 import java.util.Arrays;

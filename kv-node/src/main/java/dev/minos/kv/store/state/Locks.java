@@ -1,12 +1,12 @@
 package dev.minos.kv.store.state;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Event;
 import dev.minos.kv.store.LeaseState;
 import dev.minos.kv.store.Result;
 import dev.minos.kv.store.consul.Answer;
-import dev.minos.kv.store.consul.Attributes;
 import dev.minos.kv.store.consul.LockSession;
 import dev.minos.kv.store.consul.Request;
 import dev.minos.kv.store.consul.Trial;

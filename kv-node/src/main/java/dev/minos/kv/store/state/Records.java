@@ -1,9 +1,9 @@
 package dev.minos.kv.store.state;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.LeaseState;
-import dev.minos.kv.store.consul.Attributes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

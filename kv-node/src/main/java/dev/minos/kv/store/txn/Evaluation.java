@@ -1,9 +1,9 @@
 package dev.minos.kv.store.txn;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Change;
 import dev.minos.kv.store.Entry;
 import dev.minos.kv.store.Result.Rejected.Reason;
-import dev.minos.kv.store.consul.Attributes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.minos.kv.store.txn;
 
+import dev.minos.kv.store.Attributes;
 import dev.minos.kv.store.Condition;
 import dev.minos.kv.store.Entry;
-import dev.minos.kv.store.consul.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /** The keys before a transaction. Only {@link #get} costs as much as a stored value is long. */

@@ -27,7 +27,7 @@ import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.run.SuiteRun;
 import dev.minos.scenario.internal.shrink.ReplayLine;
-import dev.minos.scenario.internal.strategy.Nightly;
+import dev.minos.search.strategy.Nightly;
 import dev.minos.system.internal.spi.UnexplainedResponses;
 import dev.minos.testbed.internal.Clusters;
 import dev.minos.testbed.internal.Links;

@@ -2,9 +2,9 @@ package dev.minos.cli.internal.search;
 
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
-import dev.minos.scenario.internal.generate.FaultFamily;
-import dev.minos.scenario.internal.generate.WorkloadSource;
-import dev.minos.search.internal.Scope;
+import dev.minos.search.Scope;
+import dev.minos.search.generate.FaultFamily;
+import dev.minos.search.generate.WorkloadSource;
 import dev.minos.testbed.internal.Place;
 import java.util.ArrayList;
 import java.util.Arrays;

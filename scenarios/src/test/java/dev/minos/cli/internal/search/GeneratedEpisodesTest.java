@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
-import dev.minos.scenario.internal.generate.ClusterSettings;
-import dev.minos.scenario.internal.generate.FaultFamily;
-import dev.minos.scenario.internal.generate.Generator;
-import dev.minos.scenario.internal.generate.Repertoire;
-import dev.minos.scenario.internal.generate.WorkloadSource;
-import dev.minos.scenario.internal.replication.Walk;
+import dev.minos.search.generate.ClusterSettings;
+import dev.minos.search.generate.FaultFamily;
+import dev.minos.search.generate.Generator;
+import dev.minos.search.generate.Repertoire;
+import dev.minos.search.generate.WorkloadSource;
+import dev.minos.search.replication.Walk;
 import dev.minos.system.internal.spi.Promises;
 import java.time.Duration;
 import java.util.List;

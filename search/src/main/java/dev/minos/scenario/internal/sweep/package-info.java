@@ -1,5 +1,0 @@
-/** The strategy that tries each fault at each disk call in turn, and its records. Start at {@link Sweep}. */
-@NullMarked
-package dev.minos.scenario.internal.sweep;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package dev.minos.search;
+
+import dev.minos.fault.AdminFault;
+import dev.minos.fault.Fault;
+import dev.minos.fault.internal.language.Trigger;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.internal.reuse.Systems;
+import dev.minos.system.Capability;
+import dev.minos.system.internal.spi.Promises;
+import dev.minos.system.internal.spi.StoreTraits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** All that a search knows of the store and of the place where it runs. */
+public interface SearchedSystem {
+    /** Starts its clusters. */
+    Systems systems();
+
+    /** The numbers of nodes to try, the most usual first. */
+    List<Integer> sizes();
+
+    /** Returns whether Minos carries the messages of its nodes, whose names then count from {@code n0} instead of {@code n1}. */
+    boolean carriesMessages();
+
+    StoreTraits traits();
+
+    default Set<Capability> capabilities() {
+        return traits().capabilities();
+    }
+
+    /** Its own, and what the user holds it to. */
+    default Promises promises() {
+        return traits().promises();
+    }
+
+    /** The services beside the nodes that take part in choosing a leader, by their names in faults. */
+    List<String> services();
+
+    /** Its own operations, each aimed at the role that its node must have. */
+    default List<AdminFault> operations() {
+        return List.of();
+    }
+
+    /** Returns whether the healing of this operation runs an undo. */
+    default boolean undoes(AdminFault operation) {
+        return false;
+    }
+
+    /** The build that {@link #fitted} gives to an episode with upgrades; empty if there is none. */
+    default String secondBuild() {
+        return "";
+    }
+
+    /** The names of its node options. */
+    Set<String> options();
+
+    default boolean takesElectionTimeout() {
+        return options().stream().anyMatch(option -> option.startsWith("election-timeout"));
+    }
+
+    /** The shortest election timeout that the store has by default; empty if it is not declared. */
+    Optional<Duration> electionTimeout();
+
+    /** The unit to which the store rounds an election timeout up; zero if it takes any. */
+    default Duration tick() {
+        return Duration.ZERO;
+    }
+
+    /** Reads a scenario file that was written for this system. */
+    Scenario read(Path file) throws IOException;
+
+    /**
+     * The scenario with this system's read modes, and without what the system lacks.
+     *
+     * @throws UnfitException if nothing worth running is left
+     */
+    Scenario fitted(Scenario scenario);
+
+    /** Why the system cannot have this fault; null if it can. */
+    @Nullable
+    String obstacle(Fault fault);
+
+    /** Why the system cannot show this event; null if it can. */
+    @Nullable
+    String obstacle(Trigger trigger);
+
+    /** The message says what the system lacks. */
+    final class UnfitException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final boolean isBeyondPromise;
+
+        public UnfitException(String message) {
+            this(message, false);
+        }
+
+        private UnfitException(String message, boolean isBeyondPromise) {
+            super(message);
+            this.isBeyondPromise = isBeyondPromise;
+        }
+
+        /** The system could run the scenario, but does not promise to survive its faults. */
+        public static UnfitException beyondPromise(String message) {
+            return new UnfitException(message, true);
+        }
+
+        boolean isBeyondPromise() {
+            return isBeyondPromise;
+        }
+    }
+}

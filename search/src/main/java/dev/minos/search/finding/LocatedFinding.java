@@ -1,0 +1,29 @@
+package dev.minos.search.finding;
+
+import dev.minos.scenario.internal.shrink.ReplayLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/** A finding, and the directory of the search that has its files. */
+public record LocatedFinding(Entry.Finding finding, Path directory) {
+    Path run() {
+        return directory.resolve(finding.run());
+    }
+
+    public Path scenario() {
+        return directory.resolve(finding.reproduction().scenario());
+    }
+
+    /** The command that runs its scenario from where the files are now, as after a download. */
+    String command() {
+        String recorded = finding.reproduction().command();
+        try {
+            boolean isCurrent = recorded.contains(ReplayLine.command("run", scenario()));
+            return isCurrent || !Files.exists(scenario()) ? recorded : ReplayLine.of(scenario(), run());
+        } catch (IOException | InvalidPathException unreadable) {
+            return recorded;
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package dev.minos.search.finding;
+
+import dev.minos.fault.internal.support.Trees;
+import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.record.Reason;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/**
+ * One invocation's use of the directory of a search. Several may use it at once: each has a journal and a work directory
+ * of its own. It belongs to one thread.
+ */
+public final class SearchDirectory implements AutoCloseable {
+    private static final String PREFIX = "search-";
+    private static final String WORK = "work-";
+    private static final String LOCK = "lock";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
+
+    private final Path path;
+    private final String tag;
+    private final SearchRecord earlier;
+    private final SearchRecord own = new SearchRecord();
+    private final Journal journal;
+    private final FileChannel lock;
+
+    /** {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
+    public SearchDirectory(Path out, Entry.Start start) throws IOException {
+        path = out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_"));
+        // Its result may be absolute, and a replay command must also work where the directory is copied to.
+        Files.createDirectories(path);
+        tag = Integer.toHexString(ThreadLocalRandom.current().nextInt(0x100000, 0x1000000));
+        earlier = SearchRecord.read(List.of(path));
+        own.coverage().startWith(earlier.coverage());
+        List<String> running = removeAbandonedWork();
+        List<String> continued = earlier.shards().latest().stream()
+                .filter(old -> old.isContinuedBy(start.shard()))
+                .map(Shards.Invocation::journal)
+                .filter(name -> running.stream().noneMatch(other -> name.contains("-" + other)))
+                .toList();
+        lock = FileChannel.open(
+                Files.createDirectory(work()).resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lock.lock();
+        journal = Journal.create(path, TIME.format(Instant.now()) + "-" + tag);
+        add(Entry.of(start.continuing(continued)));
+        Path link = Files.createSymbolicLink(out.resolve(".latest-" + tag), path.getFileName());
+        Files.move(link, out.resolve("latest"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The directory itself if it is that of a search, or else the searches in it. */
+    public static List<Path> searchesIn(Path directory) throws IOException {
+        if (Journal.isSearch(directory)) {
+            return List.of(directory);
+        }
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(child -> !Files.isSymbolicLink(child) && Journal.isSearch(child))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** That of a search that was killed, which holds its lock no longer. Returns the tags of those that run. */
+    private List<String> removeAbandonedWork() throws IOException {
+        List<String> running = new ArrayList<>();
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(path, WORK + "*")) {
+            for (Path child : children) {
+                try (FileChannel other = FileChannel.open(child.resolve(LOCK), StandardOpenOption.WRITE)) {
+                    if (other.tryLock() != null) {
+                        Trees.remove(child);
+                    }
+                } catch (NoSuchFileException | OverlappingFileLockException inUse) {
+                    // Its search is starting, or runs in this process.
+                }
+                if (Files.exists(child.resolve(LOCK))) {
+                    running.add(child.getFileName().toString().substring(WORK.length()));
+                }
+            }
+        }
+        return running;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** For clusters and running episodes; it is deleted at the end. */
+    public Path work() {
+        return path.resolve(WORK + tag);
+    }
+
+    /** Where an episode is kept. */
+    public Path kept(long episode) {
+        return path.resolve("episode-" + episode + "-" + tag);
+    }
+
+    /** What earlier invocations recorded. */
+    public SearchRecord earlier() {
+        return earlier;
+    }
+
+    /** What this one has recorded. Only its coverage includes the earlier ones. */
+    public SearchRecord own() {
+        return own;
+    }
+
+    public SearchRecord all() throws IOException {
+        return SearchRecord.read(List.of(path));
+    }
+
+    public void add(Entry entry) throws IOException {
+        journal.append(entry);
+        own.add(entry, path);
+    }
+
+    /** Stores the outcome that the episodes of this invocation give it. */
+    public void end() throws IOException {
+        add(Entry.of(own.verdict().judged()));
+    }
+
+    /** Stores that this invocation could not go on. */
+    public void fail(Exception cause) throws IOException {
+        String reason = Reason.of(cause).lines().findFirst().orElse("");
+        add(Entry.of(own.verdict().cutShort(Conclusion.FAILED, "The testbed failed: " + reason)));
+    }
+
+    /** Writes the page and {@code junit.xml} of all invocations, and returns the page. */
+    public Path writePage() throws IOException {
+        SearchRecord all = all();
+        Path junit = Files.writeString(path.resolve(".junit-" + tag), FindingText.junit(all));
+        Files.move(junit, path.resolve("junit.xml"), StandardCopyOption.ATOMIC_MOVE);
+        Path draft = SearchPage.write(all, path.resolve(".report-" + tag));
+        return Files.move(draft, path.resolve("report.html"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            Trees.remove(work());
+        }
+    }
+}

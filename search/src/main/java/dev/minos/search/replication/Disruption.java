@@ -1,0 +1,71 @@
+package dev.minos.search.replication;
+
+import dev.minos.fault.internal.language.Impact;
+import dev.minos.scenario.internal.result.FaultWindow;
+import java.util.List;
+
+/**
+ * A fault that cut links or stopped nodes, with what the cluster did meanwhile.
+ *
+ * @param nodes all nodes of the cluster
+ * @param leader the node that had last been seen to lead when the fault struck; empty if there was none
+ * @param successors the other nodes that were elected while it was active
+ * @param hasWrites whether a write was sent and acknowledged while it was active
+ */
+record Disruption(FaultWindow fault, List<String> nodes, String leader, List<String> successors, boolean hasWrites) {
+    Impact impact() {
+        return Impact.of(fault.fault());
+    }
+
+    boolean stops(String node) {
+        return impact().stopsNodes() && fault.nodes().contains(node);
+    }
+
+    boolean crashes(String node) {
+        return impact() == Impact.ENDS && stops(node);
+    }
+
+    boolean cuts(String from, String to) {
+        return impact().silencesLinks() && fault.links().contains(from + ">" + to);
+    }
+
+    /** Returns the running nodes with which this one can talk in both directions, itself included. */
+    List<String> peers(String node) {
+        return nodes.stream()
+                .filter(other -> !stops(node) && !stops(other) && !cuts(node, other) && !cuts(other, node))
+                .toList();
+    }
+
+    boolean isMajority(long count) {
+        return 2 * count > nodes.size();
+    }
+
+    /** Returns the nodes that are stopped, or cannot talk to a majority. */
+    List<String> absent() {
+        return nodes.stream().filter(node -> !isMajority(peers(node).size())).toList();
+    }
+
+    /** Returns the nodes that have missed acknowledged writes. */
+    List<String> behind() {
+        return hasWrites ? absent() : List.of();
+    }
+
+    boolean removesLeader() {
+        return absent().contains(leader);
+    }
+
+    /** Returns whether another node took over from the absent leader, and the store acknowledged a write. */
+    boolean failsOver() {
+        return removesLeader() && !successors.isEmpty() && hasWrites;
+    }
+
+    /** A leader that is cut off goes on taking writes, so it returns with entries that no majority has. */
+    boolean deposesByCut() {
+        return failsOver() && impact().silencesLinks();
+    }
+
+    /** Returns whether it struck while the other was active, so that the other's nodes had no time to catch up. */
+    boolean interrupts(Disruption other) {
+        return other.fault.fromNanos() < fault.fromNanos() && fault.fromNanos() < other.fault.toNanos();
+    }
+}

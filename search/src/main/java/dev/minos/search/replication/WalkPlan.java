@@ -1,0 +1,232 @@
+package dev.minos.search.replication;
+
+import dev.minos.fault.Fault;
+import dev.minos.fault.Plan;
+import dev.minos.fault.internal.language.Alias;
+import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Trigger.Event;
+import dev.minos.scenario.internal.verdict.MajorityHealth;
+import dev.minos.search.generate.Choices;
+import dev.minos.search.generate.DrawContext;
+import dev.minos.search.generate.FaultTemplate;
+import dev.minos.search.generate.FaultTemplate.Shape;
+import dev.minos.search.generate.SearchParameters.Millis;
+import dev.minos.search.generate.When;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Draws the steps of one {@link Walk}. Each takes a random minority away, and gives the previous one back at the same moment.
+ * It ends after some acknowledged writes, at an election, or at a random time. A cluster that can spare no node heals
+ * between the steps instead. Times are in milliseconds. It is used once, by one thread.
+ */
+final class WalkPlan {
+    /** The responses that were on their way when a fault struck have arrived after this time, and the links' delay. */
+    private static final long DRAINED = 50;
+    /** A step goes on for up to so long after its first write, so a node may miss more than a snapshot interval. */
+    private static final long MOST_WRITING = 1_000;
+
+    private static final int FEW_WRITES = 10;
+    /** The part of the steps that an option such as haste changes. */
+    private static final double NOW_AND_THEN = 0.3;
+
+    private static final Set<Event> OF_LEADER = Set.of(Event.WRITE, Event.NEW_LEADER);
+
+    private final DrawContext context;
+    private final Choices choices;
+    private final WalkFaults faults;
+    private final List<String> services;
+    private final boolean isHasty;
+    private final boolean losesMajority;
+    private final boolean followsLeader;
+    private final int spare;
+    private final long election;
+    /** A store that owes service and does not give it is waited for until that is a violation. */
+    private final long patience;
+
+    private final List<Plan.Step> steps = new ArrayList<>();
+    /** Whether the previous step has left a node that must start. */
+    private boolean wasDown;
+
+    /** What the store must do under the faults of a step. */
+    private enum Service {
+        OWED,
+        /** A held link, for example, or a member that has not joined again may leave no majority. */
+        POSSIBLE,
+        IMPOSSIBLE
+    }
+
+    /**
+     * @param together these strike at the same moment, at which the previous step ends
+     * @param later these may take their time, such as the removal of a member
+     */
+    private record Step(List<Fault> together, List<Fault> later, boolean takesLeader, Service service) {}
+
+    WalkPlan(DrawContext context) {
+        this.context = context;
+        choices = context.choices();
+        faults = new WalkFaults(context);
+        services = context.repertoire().removal() != null && faults.uses("services")
+                ? context.facts().services()
+                : List.of();
+        isHasty = faults.uses("haste");
+        losesMajority = Walk.sparesNodes(context) && faults.uses("no majority");
+        followsLeader = Walk.followsLeader(context);
+        int nodes = context.size();
+        spare = Walk.sparesNodes(context)
+                ? Math.min(
+                        (nodes - 1) / 2, nodes - context.repertoire().promises().quorum(nodes))
+                : 1;
+        election = context.profile().election() * (context.cluster().isRelaxed() ? 2 : 1);
+        long starting = faults.restartsNodes() ? MajorityHealth.STARTING_NANOS / 1_000_000 : 0;
+        patience = starting + context.recovery() + 2 * Millis.BEYOND_A_STALL;
+    }
+
+    List<Plan.Step> draw(int count) {
+        // The steps after a change of the members strike while it goes on.
+        int change = choices.any(IntStream.range(0, (count + 1) / 2).boxed().toList());
+        When start = followsLeader ? When.then(0).on(Event.WRITE, 0, patience) : When.then(0);
+        for (int number = 0; number < count; number++) {
+            boolean isLast = number == count - 1;
+            Step step = step(number == change, isLast);
+            if (step.together.isEmpty() && step.later.isEmpty()) {
+                continue;
+            }
+            if (!Walk.sparesNodes(context)) {
+                add(start, step, choices.between(context.failover() / 8.0, 2.0 * context.failover()), 0);
+                start = context.afterWrites(0, context.profile().margin());
+            } else if (isLast) {
+                // What the walk has left behind is only tested once a leader has built on it.
+                add(start, step, step.takesLeader ? election : DRAINED, FEW_WRITES);
+            } else {
+                When next = end(
+                        step,
+                        start.trigger() != null
+                                && OF_LEADER.contains(start.trigger().event()));
+                add(start, step, next.latest() + election, 0);
+                start = next;
+                wasDown = step.together.stream()
+                        .anyMatch(fault -> FaultKind.of(fault).impact().restartsNodes());
+            }
+        }
+        return steps;
+    }
+
+    private Step step(boolean changesMembers, boolean isLast) {
+        boolean takesLeader = Walk.awaitsFirstElection(context) || choices.chance(0.5);
+        int count = losesMajority && !isLast && choices.chance(NOW_AND_THEN / 2)
+                ? spare + 1
+                : spare > 1 && choices.chance(NOW_AND_THEN) ? spare - 1 : spare;
+        List<String> away = minority(count, takesLeader);
+        Optional<Fault> further = changesMembers
+                ? faults.atMember(away.get(0))
+                : !faults.takesNodesAway() || choices.chance(NOW_AND_THEN)
+                        ? faults.other(away.get(0), isLast)
+                        : Optional.empty();
+        List<Fault> together = new ArrayList<>();
+        List<Fault> later = new ArrayList<>(further.stream().toList());
+        boolean isOwed = false;
+        if (!services.isEmpty() && choices.chance(NOW_AND_THEN)) {
+            together.add(faults.atServices(services, away.get(0)));
+        } else if (!changesMembers && further.filter(WalkFaults::removesNodes).isPresent()) {
+            // Beside a minority, it would seldom leave a majority.
+            together.add(later.remove(0));
+        } else if (faults.takesNodesAway()) {
+            // A leader that only hears nothing may go on sending heartbeats.
+            FaultTemplate way = faults.way(one -> !isLast || one.shape() != Shape.TO_NODE);
+            together.add(faults.removal(way, away));
+            isOwed = way.shape() != Shape.TO_NODE;
+        }
+        List<Fault> links = isLast ? List.of() : faults.nextLinks();
+        together.addAll(links);
+        faults.slowLinks().ifPresent(together::add);
+        Service service = count > spare
+                ? Service.IMPOSSIBLE
+                : isOwed && links.isEmpty() && later.isEmpty() && !faults.changesMembers()
+                        ? Service.OWED
+                        : Service.POSSIBLE;
+        return new Step(together, later, takesLeader && isOwed, service);
+    }
+
+    /** Without a reported leader, the first node stands for it. */
+    private List<String> minority(int count, boolean takesLeader) {
+        List<String> rest = new ArrayList<>(context.nodes());
+        if (followsLeader) {
+            IntStream.range(0, rest.size()).forEach(i -> rest.set(i, i == 0 ? Alias.IT : Alias.other(i)));
+        } else if (takesLeader && count == 1 && context.size() > 1 && context.aimsAtBusiest()) {
+            return List.of(Alias.BUSIEST);
+        }
+        List<String> away = new ArrayList<>();
+        if (context.repertoire().reportsLeader() && rest.size() > 1) {
+            String leader = rest.remove(0);
+            away.addAll(takesLeader ? List.of(leader) : List.of());
+        }
+        while (away.size() < count) {
+            String node = choices.any(rest);
+            rest.remove(node);
+            away.add(node);
+        }
+        return away;
+    }
+
+    /** @param knowsLeader whether the step began at an event, whose node is the leader */
+    private When end(Step step, boolean knowsLeader) {
+        long soon = choices.between(election / 4.0, 2.0 * election);
+        if (step.service == Service.IMPOSSIBLE) {
+            return When.instead(soon);
+        } else if (isHasty && choices.chance(NOW_AND_THEN)) {
+            return choices.chance(0.5) ? When.instead(soon) : amidReturn(soon);
+        }
+        if (!followsLeader) {
+            // Writes may go on at the old leader, or in other shards.
+            return When.instead(choices.between(election / 4.0, 1.5 * election))
+                    .on(Event.WRITE, String.valueOf(FEW_WRITES), 0, patience(step));
+        }
+        if (step.takesLeader && knowsLeader && (Walk.awaitsFirstElection(context) || choices.chance(0.5))) {
+            long delay = choices.chance(0.5) ? 0 : choices.between(election / 20.0, (double) election);
+            return When.instead(0)
+                    .onOrAnyway(
+                            Event.NEW_LEADER, delay, Walk.awaitsFirstElection(context) ? patience : usualWait(step));
+        }
+        When drained = When.instead(DRAINED + 3 * faults.delay);
+        long writing = choices.between(MOST_WRITING / 200.0, (double) MOST_WRITING);
+        return step.service == Service.OWED
+                ? drained.on(Event.WRITE, writing, patience)
+                : drained.onOrAnyway(Event.WRITE, writing, patience(step));
+    }
+
+    /** The step ends while a node of the previous one returns. The next takes that node in place of the leader. */
+    private When amidReturn(long latest) {
+        List<Event> events = new ArrayList<>(List.of(Event.CATCH_UP));
+        events.addAll(faults.restartsNodes() ? List.of(Event.RESTART) : List.of());
+        events.addAll(context.cluster().snapshotsOften() ? List.of(Event.SNAPSHOT) : List.of());
+        Event event =
+                choices.any(Choices.preferring(events, context.repertoire().events()::contains));
+        return When.instead(0).onOrAnyway(event, choices.between(1, election / 2.0), latest);
+    }
+
+    /** A store that may have no majority gets only the time that it would need with one. */
+    private long patience(Step step) {
+        return step.service == Service.OWED ? patience : usualWait(step);
+    }
+
+    private long usualWait(Step step) {
+        return (step.takesLeader ? 4 : 2) * context.failover()
+                + (wasDown ? context.profile().restart() : 0);
+    }
+
+    /** A step with a delay does not hold up the end of the previous one. */
+    private void add(When start, Step step, long hold, int writes) {
+        When when = start;
+        for (Fault fault : step.together) {
+            steps.add(when.inject(fault, hold, writes, hold + patience(step)));
+            when = When.with(0);
+        }
+        for (Fault fault : step.later) {
+            steps.add((step.together.isEmpty() ? start : When.with(1)).inject(fault, hold));
+        }
+    }
+}

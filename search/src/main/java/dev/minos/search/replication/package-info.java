@@ -1,0 +1,7 @@
+/**
+ * The {@link Walk}, which is the main strategy for a replicated store, and the {@link Situation}s that measure how far it gets.
+ */
+@NullMarked
+package dev.minos.search.replication;
+
+import org.jspecify.annotations.NullMarked;
