@@ -1,7 +1,7 @@
 package dev.minos;
 
 import dev.minos.kv.NodeArchive;
-import dev.minos.system.Build;
+import dev.minos.testbed.minos.Build;
 import dev.minos.testing.NodeJars;
 import java.io.IOException;
 import java.io.UncheckedIOException;

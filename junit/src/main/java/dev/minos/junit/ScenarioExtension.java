@@ -7,7 +7,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.system.internal.host.Means;
-import dev.minos.testbed.internal.Testbed;
+import dev.minos.testbed.Testbed;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
 import java.io.PrintWriter;

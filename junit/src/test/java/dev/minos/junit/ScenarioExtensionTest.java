@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
-import dev.minos.testbed.internal.Testbed;
+import dev.minos.testbed.Testbed;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -31,7 +31,7 @@ import dev.minos.bugs.planted.UnknownCalledFailed;
 import dev.minos.bugs.planted.WatchLosesEvents;
 import dev.minos.bugs.planted.WatchRepeatsEvents;
 import dev.minos.cli.Main;
-import dev.minos.system.Build;
+import dev.minos.testbed.minos.Build;
 import java.nio.file.Path;
 import java.util.List;
 

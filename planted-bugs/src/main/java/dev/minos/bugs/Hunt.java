@@ -2,8 +2,8 @@ package dev.minos.bugs;
 
 import dev.minos.bugs.client.Manner;
 import dev.minos.bugs.client.Plain;
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Expectation;
+import dev.minos.testbed.builtin.Catalogue;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.minos.bugs;
 
 import dev.minos.bugs.client.StandardNodes;
-import dev.minos.system.Build;
-import dev.minos.system.MinosSystem;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.testbed.minos.Build;
+import dev.minos.testbed.minos.MinosSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
+import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;

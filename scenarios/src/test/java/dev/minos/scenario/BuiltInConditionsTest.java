@@ -2,6 +2,7 @@ package dev.minos.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.minos.testbed.builtin.Catalogue;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,8 @@ import dev.minos.search.strategy.Nightly;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
 import dev.minos.system.internal.spi.TraitNames;
+import dev.minos.testbed.builtin.Catalogue;
+import dev.minos.testbed.fit.Fitting;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

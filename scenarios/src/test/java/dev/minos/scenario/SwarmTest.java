@@ -10,6 +10,7 @@ import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.file.Suite;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.strategy.Nightly;
+import dev.minos.testbed.builtin.Catalogue;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

@@ -10,6 +10,8 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;
+import dev.minos.testbed.builtin.Catalogue;
+import dev.minos.testbed.fit.Fitting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

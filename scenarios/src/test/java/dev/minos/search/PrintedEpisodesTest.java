@@ -2,7 +2,6 @@ package dev.minos.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
@@ -16,6 +15,7 @@ import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.system.internal.spi.UnbreakableCluster;
+import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.TakesLong;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;

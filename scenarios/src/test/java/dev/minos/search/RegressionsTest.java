@@ -3,11 +3,11 @@ package dev.minos.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.fault.Plan;
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.search.finding.SearchRecord;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.search.strategy.PlannedEpisode;
+import dev.minos.testbed.builtin.Catalogue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.minos.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.ClientGroup;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Scenario;
@@ -22,6 +21,7 @@ import dev.minos.search.generate.WorkloadSource;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.system.internal.spi.Range;
 import dev.minos.system.internal.spi.ValueSize;
+import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.TakesLong;
 import dev.minos.testing.Tendency;
 import dev.minos.yaml.YamlMap;

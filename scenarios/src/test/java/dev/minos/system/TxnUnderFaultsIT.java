@@ -15,6 +15,7 @@ import dev.minos.fault.Injector;
 import dev.minos.history.History;
 import dev.minos.history.Recorder;
 import dev.minos.kv.client.KvClient;
+import dev.minos.testbed.minos.MinosSystem;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.minos.packaging.internal;
 import dev.minos.cli.Main;
 import dev.minos.cli.internal.command.Subcommands;
 import dev.minos.drivers.ShippedSystems;
-import dev.minos.scenario.Catalogue;
+import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

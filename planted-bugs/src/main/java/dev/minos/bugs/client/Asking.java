@@ -4,7 +4,7 @@ import dev.minos.drivers.driver.HttpExchange.Answer;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.minos.MinosClient;
+import dev.minos.testbed.minos.MinosClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.apache.hc.core5.http.ClassicHttpRequest;

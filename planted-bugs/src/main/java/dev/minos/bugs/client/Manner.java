@@ -1,12 +1,12 @@
 package dev.minos.bugs.client;
 
 import dev.minos.drivers.driver.HttpExchange;
-import dev.minos.system.MinosSystem;
 import dev.minos.system.Rig;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.minos.MinosClient;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.testbed.minos.MinosClient;
+import dev.minos.testbed.minos.MinosSystem;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

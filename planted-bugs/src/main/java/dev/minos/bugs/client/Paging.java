@@ -3,7 +3,7 @@ package dev.minos.bugs.client;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.minos.MinosClient;
+import dev.minos.testbed.minos.MinosClient;
 import java.io.IOException;
 
 /** Clients that read a key by scanning all keys, page by page, until they find it. */

@@ -1,9 +1,9 @@
 package dev.minos.bugs.client;
 
-import dev.minos.system.MinosSystem;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.system.internal.minos.MinosClient;
+import dev.minos.testbed.minos.MinosClient;
+import dev.minos.testbed.minos.MinosSystem;
 
 /** One request for each read and write, as without this package. */
 public final class Plain extends Manner {

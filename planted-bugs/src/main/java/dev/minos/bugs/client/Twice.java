@@ -2,7 +2,7 @@ package dev.minos.bugs.client;
 
 import dev.minos.drivers.driver.HttpExchange.Answer;
 import dev.minos.system.SystemClient;
-import dev.minos.system.internal.minos.MinosClient;
+import dev.minos.testbed.minos.MinosClient;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

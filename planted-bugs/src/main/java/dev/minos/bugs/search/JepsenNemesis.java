@@ -1,7 +1,6 @@
 package dev.minos.bugs.search;
 
 import dev.minos.fault.Plan;
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.record.Timing;
@@ -10,6 +9,7 @@ import dev.minos.search.generate.Generator;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.generate.Strategy;
 import dev.minos.search.generate.TrafficProfile;
+import dev.minos.testbed.builtin.Catalogue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

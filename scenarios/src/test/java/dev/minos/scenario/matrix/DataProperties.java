@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
-import dev.minos.scenario.Fitting;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -28,6 +27,7 @@ import dev.minos.system.Transaction;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.ValueSize;
+import dev.minos.testbed.fit.Fitting;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.time.Duration;

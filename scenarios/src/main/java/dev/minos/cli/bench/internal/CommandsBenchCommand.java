@@ -6,7 +6,7 @@ import dev.minos.cli.bench.internal.targets.CommandTimes;
 import dev.minos.cli.bench.internal.targets.Launcher;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.cli.internal.support.Subcommand;
-import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.testbed.minos.NodeCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

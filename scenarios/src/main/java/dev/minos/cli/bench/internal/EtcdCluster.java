@@ -2,7 +2,7 @@ package dev.minos.cli.bench.internal;
 
 import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Tools;
-import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.testbed.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

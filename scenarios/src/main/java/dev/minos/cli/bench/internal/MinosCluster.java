@@ -2,9 +2,9 @@ package dev.minos.cli.bench.internal;
 
 import dev.minos.kv.NodeJvm;
 import dev.minos.kv.NodeMain;
-import dev.minos.system.Build;
-import dev.minos.system.internal.minos.NodeCommandLine;
-import dev.minos.system.internal.minos.NodeCommandLine.PeerAddress;
+import dev.minos.testbed.minos.Build;
+import dev.minos.testbed.minos.NodeCommandLine;
+import dev.minos.testbed.minos.NodeCommandLine.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.minos.cli.bench.internal;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.run.RecordedLoad;
-import dev.minos.system.MinosSystem;
+import dev.minos.testbed.minos.MinosSystem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.minos.cli.cluster.internal;
 import dev.minos.cli.ExitCode;
 import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.Subcommand;
-import dev.minos.system.local.Control;
-import dev.minos.system.local.StateFile;
+import dev.minos.testbed.local.Control;
+import dev.minos.testbed.local.StateFile;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 

@@ -4,7 +4,7 @@ import dev.minos.cli.internal.list.CatalogueListing;
 import dev.minos.cli.internal.list.FaultListing;
 import dev.minos.cli.internal.list.SystemListing;
 import dev.minos.cli.internal.list.WorkloadListing;
-import dev.minos.testbed.internal.Places;
+import dev.minos.testbed.Places;
 import java.io.IOException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;

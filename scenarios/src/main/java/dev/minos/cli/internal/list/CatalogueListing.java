@@ -1,8 +1,8 @@
 package dev.minos.cli.internal.list;
 
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.Suite;
+import dev.minos.testbed.builtin.Catalogue;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -4,7 +4,7 @@ import dev.minos.cli.Main;
 import dev.minos.fault.Need;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.system.internal.host.Means;
-import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.Place;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

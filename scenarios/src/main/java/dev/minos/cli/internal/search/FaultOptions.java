@@ -5,7 +5,7 @@ import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.search.Scope;
 import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.WorkloadSource;
-import dev.minos.testbed.internal.Place;
+import dev.minos.testbed.Place;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

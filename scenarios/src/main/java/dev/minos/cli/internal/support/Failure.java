@@ -6,7 +6,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.internal.record.Reason;
 import dev.minos.system.internal.spi.SystemFileException;
-import dev.minos.testbed.internal.UnusableException;
+import dev.minos.testbed.UnusableException;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

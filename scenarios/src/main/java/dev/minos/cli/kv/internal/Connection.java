@@ -5,7 +5,7 @@ import dev.minos.cli.UsageException;
 import dev.minos.cli.internal.support.OptionValues;
 import dev.minos.drivers.driver.PemTls;
 import dev.minos.kv.client.KvClient;
-import dev.minos.system.local.StateFile;
+import dev.minos.testbed.local.StateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

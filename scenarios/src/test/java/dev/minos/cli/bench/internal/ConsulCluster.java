@@ -1,7 +1,7 @@
 package dev.minos.cli.bench.internal;
 
 import dev.minos.system.internal.host.Ports;
-import dev.minos.system.internal.minos.NodeCommandLine;
+import dev.minos.testbed.minos.NodeCommandLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

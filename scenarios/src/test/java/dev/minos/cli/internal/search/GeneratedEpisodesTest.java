@@ -3,7 +3,6 @@ package dev.minos.cli.internal.search;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Scenario;
 import dev.minos.search.generate.ClusterSettings;
 import dev.minos.search.generate.FaultFamily;
@@ -12,6 +11,7 @@ import dev.minos.search.generate.Repertoire;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.search.replication.Walk;
 import dev.minos.system.internal.spi.Promises;
+import dev.minos.testbed.builtin.Catalogue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.minos.scenario.internal.client;
 
 import dev.minos.history.Outcome;
 import dev.minos.history.Recorder;
-import dev.minos.system.MinosSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
+import dev.minos.testbed.minos.MinosSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

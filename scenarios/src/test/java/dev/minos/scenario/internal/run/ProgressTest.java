@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.system.NodeStatus;
+import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Need;
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.reuse.Systems;
+import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

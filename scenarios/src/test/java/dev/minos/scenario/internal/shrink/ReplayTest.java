@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
-import dev.minos.scenario.Catalogue;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.Load;
 import dev.minos.scenario.ModeResult;
@@ -15,6 +14,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.harness.ModeResultBuilder;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;

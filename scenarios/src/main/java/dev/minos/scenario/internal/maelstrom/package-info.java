@@ -1,5 +1,0 @@
-/** Maelstrom's workloads and faults as a scenario. Start at {@code MaelstromOptions}. Not API. */
-@NullMarked
-package dev.minos.scenario.internal.maelstrom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The library behind the commands that run scenarios, and behind the JUnit extension. A {@code Store} is what is tested, a
- * {@code Place} is where its nodes run, and {@code Testbed} selects and runs scenarios there. Not API.
- */
-@NullMarked
-package dev.minos.testbed.internal;
-
-import org.jspecify.annotations.NullMarked;

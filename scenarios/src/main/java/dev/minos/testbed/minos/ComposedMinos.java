@@ -1,0 +1,92 @@
+package dev.minos.testbed.minos;
+
+import dev.minos.drivers.compose.ComposeSystem;
+import dev.minos.system.Capability;
+import dev.minos.system.EventStream;
+import dev.minos.system.LogRules;
+import dev.minos.system.NodeStatus;
+import dev.minos.system.SystemClient;
+import dev.minos.system.internal.spi.ExactWorkloads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Minos' own nodes as the containers of a Compose project. The file decides their options, so no fault asks for their help. */
+public final class ComposedMinos extends ComposeSystem implements ExactWorkloads {
+    public static final Set<Capability> CAPABILITIES = Set.of(
+            Capability.CAS,
+            Capability.DELETE,
+            Capability.RANGE,
+            Capability.TTL,
+            Capability.WATCH,
+            Capability.TRANSACTIONS,
+            Capability.IDEMPOTENT_WRITES,
+            Capability.LEADER);
+
+    /** By the id that a node gives itself. */
+    private final Map<String, String> nodesById = new ConcurrentHashMap<>();
+
+    private final FoundingOrders founding = new FoundingOrders();
+
+    public ComposedMinos(Site site) throws IOException {
+        super(site);
+    }
+
+    @Override
+    protected void whileNotReady() throws IOException {
+        for (String node : nodes()) {
+            if (isRunning(node)) {
+                founding.send(node, address(node));
+            }
+        }
+    }
+
+    @Override
+    protected NodeStatus ask(String node) throws IOException {
+        NodeStatus own = StatusProbe.ask(node, address(node));
+        String id = own.leader();
+        if (id != null && own.leads()) {
+            nodesById.put(id, node);
+        }
+        return new NodeStatus(
+                node,
+                own.role(),
+                id == null ? null : nodesById.getOrDefault(id, id),
+                own.term(),
+                own.commit(),
+                own.applied(),
+                own.ready());
+    }
+
+    @Override
+    public String name() {
+        return "minos";
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return CAPABILITIES;
+    }
+
+    @Override
+    public boolean showsReplicas() {
+        return true;
+    }
+
+    @Override
+    public LogRules logRules() {
+        return MinosLogRules.rules();
+    }
+
+    @Override
+    public SystemClient client(String node, Duration timeout) {
+        return new MinosClient(node, address(node), timeout, this::resolve);
+    }
+
+    @Override
+    public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
+        return MinosEvents.open(address(node), prefix, cursor, patience);
+    }
+}

@@ -1,0 +1,5 @@
+/** Minos' own nodes as a system under test. Start at {@link MinosSystem}. */
+@NullMarked
+package dev.minos.testbed.minos;
+
+import org.jspecify.annotations.NullMarked;
