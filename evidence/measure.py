@@ -76,7 +76,7 @@ def measure(build: Path, work: Path, lock: int) -> int:
     writes = DATA / "writes.tsv"
     if not writes.exists():
         classes = ":".join("scenarios/target/" + part for part in ("test-classes", "classes", "lib/*"))
-        benchmark = "dev.minos.cli.bench.internal.WarmWritesBench"
+        benchmark = "dev.minos.cli.bench.WarmWritesBench"
         tuning = ["-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC"]
         options = [*tuning, "-Drounds=9", f"-Dresults={writes}", "-cp", classes]
         subprocess.run(["java", *options, benchmark, "./minos", "etcd"], cwd=build, check=True)

@@ -1,7 +1,7 @@
 package dev.minos.bugs;
 
 import dev.minos.bugs.search.EvidenceCommand;
-import dev.minos.cli.internal.support.CommandLogging;
+import dev.minos.cli.support.CommandLogging;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,12 @@
 package dev.minos.cli;
 
-import dev.minos.cli.internal.command.HelpLayout;
-import dev.minos.cli.internal.command.MaelstromArguments;
-import dev.minos.cli.internal.command.Subcommands;
-import dev.minos.cli.internal.support.CommandLogging;
-import dev.minos.cli.internal.support.Failure;
-import dev.minos.cli.internal.support.LinuxCommands;
+import dev.minos.cli.command.HelpLayout;
+import dev.minos.cli.command.MaelstromArguments;
+import dev.minos.cli.command.Subcommands;
+import dev.minos.cli.support.CommandLogging;
+import dev.minos.cli.support.ExitCode;
+import dev.minos.cli.support.Failure;
+import dev.minos.cli.support.LinuxCommands;
 import dev.minos.scenario.internal.record.MinosVersion;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.PrintWriter;

@@ -54,7 +54,7 @@ final class Rehearsal {
         loadRest(Linearizability.class, "dev/minos/");
         loadRest(KvClient.class, "dev/minos/");
         loadRest(RunVerdict.class, "dev/minos/scenario/internal/result/");
-        loadRest(Main.class, "dev/minos/cli/(internal/(check|model|support)|kv)/");
+        loadRest(Main.class, "dev/minos/cli/(internal/check|support|kv)/");
         Main.main(new String[] {"--version"});
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.drivers.DescribedSystem;
 import dev.minos.drivers.driver.HttpExchange;
 import dev.minos.fault.Fault;

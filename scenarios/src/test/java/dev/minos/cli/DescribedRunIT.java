@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.system.described.MockStore;
 import dev.minos.system.described.MockStore.Quirk;
 import dev.minos.testing.TakesLong;

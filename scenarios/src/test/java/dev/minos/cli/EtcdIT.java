@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.drivers.ShippedSystems;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.system.described.SystemDescription;

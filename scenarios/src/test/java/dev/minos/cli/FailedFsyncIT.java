@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.minos.cli.support.ExitCode;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;

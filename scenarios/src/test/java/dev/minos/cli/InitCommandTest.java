@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.system.Capability;
 import dev.minos.system.described.SystemDescription;

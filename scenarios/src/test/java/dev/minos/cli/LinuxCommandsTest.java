@@ -2,8 +2,8 @@ package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.cli.internal.command.Subcommands;
-import dev.minos.cli.internal.support.LinuxCommands;
+import dev.minos.cli.command.Subcommands;
+import dev.minos.cli.support.LinuxCommands;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

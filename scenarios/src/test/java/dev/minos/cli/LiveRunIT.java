@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.JvmUnderTest;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.testing.Await;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;

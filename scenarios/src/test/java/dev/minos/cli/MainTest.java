@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.cli.internal.command.Subcommands;
+import dev.minos.cli.command.Subcommands;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.scenario.internal.record.MinosVersion;
 import java.io.IOException;
 import java.io.PrintWriter;

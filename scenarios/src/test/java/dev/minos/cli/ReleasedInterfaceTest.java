@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.cli.internal.command.Subcommands;
+import dev.minos.cli.command.Subcommands;
 import dev.minos.kv.NodeMain;
 import java.io.IOException;
 import java.io.InputStream;

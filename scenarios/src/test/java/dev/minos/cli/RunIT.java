@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;
 import dev.minos.history.Histories;
 import dev.minos.history.History;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.cli.support.ExitCode;
 import dev.minos.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minos.cli.support.ExitCode;
 import dev.minos.drivers.ShippedSystems;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.testing.TakesLong;

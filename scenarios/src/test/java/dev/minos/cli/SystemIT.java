@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.JvmUnderTest;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.drivers.DescribedSystem;
 import dev.minos.drivers.ShippedSystems;
 import dev.minos.fault.internal.namespace.NamespaceTestbed;

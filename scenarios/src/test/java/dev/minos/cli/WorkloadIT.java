@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.fault.Need;
 import dev.minos.system.internal.host.Means;
 import dev.minos.testing.TakesLong;

@@ -1,7 +1,7 @@
 package dev.minos.packaging.internal;
 
 import dev.minos.cli.Main;
-import dev.minos.cli.internal.command.Subcommands;
+import dev.minos.cli.command.Subcommands;
 import dev.minos.drivers.ShippedSystems;
 import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;

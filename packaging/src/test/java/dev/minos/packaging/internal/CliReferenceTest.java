@@ -3,7 +3,7 @@ package dev.minos.packaging.internal;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.cli.Main;
-import dev.minos.cli.internal.command.Subcommands;
+import dev.minos.cli.command.Subcommands;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;

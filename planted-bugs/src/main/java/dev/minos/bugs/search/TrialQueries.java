@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.bugs.Bugs;
 import dev.minos.bugs.PlantedBug;
 import dev.minos.bugs.client.Plain;
-import dev.minos.cli.internal.support.CommandLogging;
+import dev.minos.cli.support.CommandLogging;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.failure.FailureKind;

@@ -1,9 +1,5 @@
 package dev.minos.cli.bench;
 
-import dev.minos.cli.bench.internal.CommandsBenchCommand;
-import dev.minos.cli.bench.internal.KvBenchCommand;
-import dev.minos.cli.bench.internal.NetworkBenchCommand;
-import dev.minos.cli.bench.internal.TestbedBenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

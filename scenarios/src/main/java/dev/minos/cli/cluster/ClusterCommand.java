@@ -1,8 +1,5 @@
 package dev.minos.cli.cluster;
 
-import dev.minos.cli.cluster.internal.DownCommand;
-import dev.minos.cli.cluster.internal.StatusCommand;
-import dev.minos.cli.cluster.internal.UpCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

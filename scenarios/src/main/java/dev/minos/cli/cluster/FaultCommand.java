@@ -1,9 +1,8 @@
 package dev.minos.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.cli.ExitCode;
-import dev.minos.cli.UsageException;
-import dev.minos.cli.cluster.internal.ActiveFaults;
+import dev.minos.cli.support.ExitCode;
+import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.internal.file.FaultLineCheck;
 import dev.minos.testbed.local.Control;
 import dev.minos.testbed.local.StateFile;

@@ -1,21 +1,5 @@
 package dev.minos.cli.kv;
 
-import dev.minos.cli.kv.internal.BackupCommand;
-import dev.minos.cli.kv.internal.CasCommand;
-import dev.minos.cli.kv.internal.Connection;
-import dev.minos.cli.kv.internal.DeleteCommand;
-import dev.minos.cli.kv.internal.ElectCommand;
-import dev.minos.cli.kv.internal.ExportCommand;
-import dev.minos.cli.kv.internal.GetCommand;
-import dev.minos.cli.kv.internal.ImportCommand;
-import dev.minos.cli.kv.internal.LeaseCommand;
-import dev.minos.cli.kv.internal.ListCommand;
-import dev.minos.cli.kv.internal.LockCommand;
-import dev.minos.cli.kv.internal.MembersCommand;
-import dev.minos.cli.kv.internal.PutCommand;
-import dev.minos.cli.kv.internal.RestoreCommand;
-import dev.minos.cli.kv.internal.TxnCommand;
-import dev.minos.cli.kv.internal.WatchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +24,7 @@ import picocli.CommandLine.Spec;
             PutCommand.class,
             DeleteCommand.class,
             CasCommand.class,
-            ListCommand.class,
+            ListKeysCommand.class,
             WatchCommand.class,
             TxnCommand.class,
             LeaseCommand.class,

@@ -1,6 +1,6 @@
 package dev.minos.cli.internal.bench;
 
-import dev.minos.cli.UsageException;
+import dev.minos.cli.support.UsageException;
 import dev.minos.fault.internal.support.Commands;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.cli.UsageException;
+import dev.minos.cli.support.UsageException;
 import dev.minos.history.History;
 import dev.minos.report.internal.history.HistoryReport;
 import dev.minos.report.internal.history.HistoryReport.CheckedHistory;

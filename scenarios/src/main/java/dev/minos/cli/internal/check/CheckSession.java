@@ -1,6 +1,6 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.cli.ExitCode;
+import dev.minos.cli.support.ExitCode;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.scenario.internal.result.AnomalyText;
 import java.io.IOException;

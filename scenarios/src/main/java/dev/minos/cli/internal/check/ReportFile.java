@@ -1,6 +1,6 @@
 package dev.minos.cli.internal.check;
 
-import dev.minos.cli.UsageException;
+import dev.minos.cli.support.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,0 @@
-/** The comparisons of {@code minos bench testbed} that time whole runs. Start at {@link RunComparison}. */
-@NullMarked
-package dev.minos.cli.bench.internal.targets;
-
-import org.jspecify.annotations.NullMarked;

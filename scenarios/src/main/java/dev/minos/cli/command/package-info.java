@@ -1,0 +1,5 @@
+/** The small commands. Not API. */
+@NullMarked
+package dev.minos.cli.command;
+
+import org.jspecify.annotations.NullMarked;

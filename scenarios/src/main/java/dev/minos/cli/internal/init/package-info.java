@@ -1,5 +1,0 @@
-/** The starting files of {@code minos init}. Not API. */
-@NullMarked
-package dev.minos.cli.internal.init;
-
-import org.jspecify.annotations.NullMarked;

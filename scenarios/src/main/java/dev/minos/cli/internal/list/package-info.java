@@ -1,5 +1,0 @@
-/** The tables of {@code minos list}. Not API. */
-@NullMarked
-package dev.minos.cli.internal.list;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package dev.minos.cli.kv;
+
+import dev.minos.fault.internal.support.Proc;
+import dev.minos.fault.internal.support.Threads;
+import dev.minos.fault.internal.support.Waiting;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Does something for as long as a lock or a leadership lasts, and gives that up when the process is stopped.
+ *
+ * @param lost completes when it has ended without having been released
+ * @param remaining the time until its lease can expire
+ */
+record Holder(
+        Duration ttl,
+        CompletableFuture<Void> lost,
+        BooleanSupplier isHeld,
+        Supplier<Duration> remaining,
+        Runnable release) {
+    private static final Duration END_PATIENCE = Duration.ofSeconds(5);
+
+    /** Waits until it is lost; so there is never an exit code. */
+    Optional<Integer> await() throws InterruptedException {
+        Thread hook = new Thread(release, "release");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            lost.get();
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            removed(hook);
+        }
+    }
+
+    /** Runs a command with the fencing token in a variable. Its exit code; empty if what was held was lost meanwhile. */
+    Optional<Integer> run(List<String> command, String variable, long token) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().put(variable, Long.toString(token));
+        try (CommandGuard guard = new CommandGuard()) {
+            Optional<Integer> code = supervise(guard.start(builder), guard);
+            // A command that ends by itself may leave a service running, as under flock(1).
+            code.ifPresent(exited -> guard.dismiss());
+            return code;
+        }
+    }
+
+    private Optional<Integer> supervise(Process process, CommandGuard guard) throws InterruptedException {
+        // Ctrl-C reaches the command by itself; SIGTERM to this process alone does not. Until it has ended, the lock is
+        // renewed; then it is given up here, since the main thread is not waited for.
+        Thread hook = new Thread(
+                () -> {
+                    end(process);
+                    guard.close();
+                    release.run();
+                },
+                "end-command");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            if (exitsWhileHeld(process, guard)) {
+                return Optional.of(process.exitValue());
+            }
+            end(process);
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            end(process);
+            throw e;
+        } finally {
+            removed(hook);
+        }
+    }
+
+    /**
+     * Waits for the command. Returns false early enough to end it before the lease can expire. The guard enforces that
+     * deadline, so it also holds while this JVM is paused.
+     */
+    private boolean exitsWhileHeld(Process process, CommandGuard guard) throws InterruptedException {
+        long notice = Math.min(ttl.toNanos() / 5, END_PATIENCE.toNanos());
+        CountDownLatch over = new CountDownLatch(1);
+        CompletableFuture.anyOf(process.onExit(), lost).thenRun(over::countDown);
+        while (!guard.isPastDeadline()) {
+            long left = remaining.get().toNanos();
+            guard.killAfter(Duration.ofNanos(left - notice / 4));
+            if (left <= notice) {
+                return false;
+            }
+            if (over.await(Math.min(left - notice, notice), TimeUnit.NANOSECONDS)) {
+                return !process.isAlive() && isHeld.getAsBoolean() && !guard.isPastDeadline();
+            }
+        }
+        return false;
+    }
+
+    /** Ends the command and what it has started; who does not go when asked is killed. */
+    private static void end(Process process) {
+        List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+                .toList();
+        all.forEach(ProcessHandle::destroy);
+        if (!Waiting.until(() -> all.stream().noneMatch(Proc::isRunning), END_PATIENCE)) {
+            all.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private static void removed(Thread hook) throws InterruptedException {
+        if (!Threads.removeHook(hook)) {
+            // It runs already, and what it ends may need the lock until then.
+            hook.join();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.minos.cli.run;
+
+import dev.minos.cli.init.ComposeDraft;
+import dev.minos.cli.support.UsageException;
+import dev.minos.drivers.compose.Engine;
+import dev.minos.drivers.compose.Roles;
+import dev.minos.testbed.ComposeProject;
+import dev.minos.testbed.Place;
+import dev.minos.testbed.Places;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options that run a system in the containers of a Compose project; a mixin of commands. */
+public final class ComposeOptions {
+    private static final Path DRAFT = Path.of("my-system.yaml");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    @Option(
+            names = "--compose",
+            paramLabel = "FILE",
+            description =
+                    "Compose project that defines the nodes; repeatable. Minos runs a private copy (docs/guides/compose.md).")
+    private List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--compose-nodes",
+            paramLabel = "SERVICE[:PORT],...",
+            split = ",",
+            hideParamSyntax = true,
+            description = "Services that are the nodes, and their client ports. Default: found in the project.")
+    private List<String> nodes = new ArrayList<>();
+
+    private @Nullable Roles roles;
+
+    /** Whether the options name a project. Throws if they are unusable. */
+    public boolean isGiven() {
+        return Places.namesProject(files, nodes);
+    }
+
+    public List<Path> files() {
+        return List.copyOf(files);
+    }
+
+    public List<String> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** The value of {@code --system}, or without it the project's system; empty for an unknown store. */
+    private String recognized(String given) throws IOException {
+        if (!isGiven() || command.commandLine().getParseResult().hasMatchedOption("--system")) {
+            return given;
+        }
+        roles = Roles.of(Engine.find(), files);
+        return roles.system(nodes);
+    }
+
+    /** An image can hide that it runs Minos' own nodes, so an unknown store is taken for those. */
+    public String systemOrOwn(String given) throws IOException {
+        String found = recognized(given);
+        if (isGiven() && found.isEmpty()) {
+            command.commandLine()
+                    .getErr()
+                    .println("compose  The store is not recognized, so it is taken for Minos' own nodes. For another"
+                            + " store, draft a file for --system with 'minos init system --compose FILE'.");
+            return given;
+        }
+        return found;
+    }
+
+    /** An unknown store gets a draft and an error. */
+    public String system(String given) throws IOException {
+        String found = recognized(given);
+        if (!isGiven() || !found.isEmpty()) {
+            return found;
+        }
+        if (!Files.exists(DRAFT)) {
+            ComposeDraft.write(DRAFT, files, nodes, command.commandLine().getErr());
+        }
+        throw new UsageException("This store needs a system file: complete " + DRAFT
+                + ", and name it with --system. If the project runs Minos' own nodes, use --system minos.");
+    }
+
+    /** The same store in containers if the options ask for that. */
+    public Place around(Place place) throws IOException {
+        return isGiven() ? project(place) : Places.in(place, files, nodes);
+    }
+
+    public ComposeProject project(Place place) throws IOException {
+        return ComposeProject.of(place, files, nodes, roles);
+    }
+}

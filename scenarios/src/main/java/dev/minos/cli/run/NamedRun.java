@@ -1,0 +1,83 @@
+package dev.minos.cli.run;
+
+import dev.minos.cli.support.UsageException;
+import dev.minos.scenario.internal.record.RunDirectory;
+import dev.minos.scenario.internal.result.RunInfo;
+import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.testbed.Place;
+import dev.minos.testbed.Places;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The recorded run that a command repeats, and the system on which it does so; a mixin of commands. */
+final class NamedRun {
+    private static final Pattern SYSTEM_FILE = Pattern.compile("--system[= ]((?:(?! --).)+?\\.(?i:ya?ml))(?=\\s|$)");
+
+    private static final Pattern BELOW_HERE = Pattern.compile("\\{here}/([^\\s'\",:;\\]{}*]+)(?![^\\s'\",:;\\]}])");
+
+    @Option(
+            names = "--system",
+            paramLabel = "SYSTEM",
+            description = "System file, class or name, such as that of a fixed build. Default: the copy in RUN.")
+    private @Nullable String system;
+
+    @Nullable
+    String system() {
+        return system;
+    }
+
+    Place place(RunDirectory run, ComposeOptions compose, PrintWriter terminal) throws IOException {
+        if (system == null) {
+            requirePaths(run, terminal);
+            return Places.ofRun(run, compose.files(), compose.nodes());
+        }
+        Place place = Places.ofRun(run, Places.of(system), compose.files(), compose.nodes());
+        place.read(run.scenario()); // Reports a read mode that this system lacks.
+        return place;
+    }
+
+    /** Says so if the file that the run's command named differs from the copy that is about to be used. */
+    void noteChange(RecordedFailure failure, PrintWriter terminal) throws IOException {
+        RunDirectory run = failure.run();
+        Matcher named = SYSTEM_FILE.matcher(failure.commands());
+        if (system == null && named.find() && new File(named.group(1)).isFile() && Files.exists(run.system())) {
+            Path file = Path.of(named.group(1));
+            if (Files.isReadable(file) && Files.mismatch(file, run.system()) >= 0) {
+                terminal.println("system   " + file
+                        + " differs from the run's copy, which is used. To test your file, add --system "
+                        + ReplayLine.word(file));
+            }
+        }
+    }
+
+    /** A system file names the store's files from the directory in which Minos is started, which may be another now. */
+    private static void requirePaths(RunDirectory run, PrintWriter terminal) throws IOException {
+        String then = RunInfo.read(run.path()).directory();
+        if (!Files.exists(run.system()) || then.equals(System.getProperty("user.dir"))) {
+            return;
+        }
+        for (String path : BELOW_HERE
+                .matcher(Files.readString(run.system()))
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .toList()) {
+            if (new File(path).exists()) {
+                continue;
+            }
+            String lack = "system file names {here}/" + path + ", which is not in the working directory";
+            if (!then.isEmpty() && new File(then, path).exists()) {
+                throw new UsageException("The run's " + lack + ". Run the command in " + then + ".");
+            }
+            // The store may be meant to create it.
+            terminal.println("system   the run's " + lack);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.minos.cli.run;
+
+import dev.minos.scenario.Window;
+import dev.minos.scenario.internal.result.Availability;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** How faults held clients up, in a line for the terminal. */
+final class RecoveryText {
+    private static final int FAULT_LENGTH = 40;
+
+    private RecoveryText() {}
+
+    /**
+     * Empty when nothing was broken.
+     *
+     * @param endNanos when the clients stopped
+     */
+    static String of(List<Window> windows, long endNanos) {
+        if (windows.isEmpty()) {
+            return "";
+        }
+        long stall = windows.stream()
+                .mapToLong(window -> window.recovery().stallNanos())
+                .max()
+                .orElse(0);
+        String outage = "longest write outage " + seconds(stall);
+        Window open = windows.stream()
+                .filter(window -> !window.recovered())
+                .max(Comparator.comparingLong(window -> calmNanos(window, windows, endNanos)))
+                .orElse(null);
+        long calm = open == null ? 0 : calmNanos(open, windows, endNanos);
+        if (open != null && calm >= Availability.SUSTAINED_NANOS) {
+            return outage + "; no sustained service in the " + seconds(calm) + " after '" + fault(open) + "'";
+        }
+        return outage
+                + windows.stream()
+                        .filter(Window::recovered)
+                        .max(Comparator.comparingLong(
+                                window -> window.recovery().slowestNanos()))
+                        .map(last -> "; slowest recovery "
+                                + seconds(last.recovery().slowestNanos()) + " (after '" + fault(last) + "')")
+                        .orElse("")
+                + (open == null ? "" : "; the run ended too soon to measure recovery from '" + fault(open) + "'");
+    }
+
+    /** How long the clients ran without any fault after this one; negative if another was still active. */
+    private static long calmNanos(Window healed, List<Window> windows, long endNanos) {
+        return windows.stream()
+                        .filter(other -> other.toNanos() > healed.toNanos())
+                        .mapToLong(Window::fromNanos)
+                        .reduce(endNanos, Math::min)
+                - healed.toNanos();
+    }
+
+    private static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+
+    private static String fault(Window window) {
+        String fault = window.fault();
+        return fault.length() <= FAULT_LENGTH ? fault : fault.substring(0, FAULT_LENGTH) + "...";
+    }
+}
