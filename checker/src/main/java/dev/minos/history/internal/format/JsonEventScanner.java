@@ -83,21 +83,29 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
             raw.index = (int) index;
             return raw.index == index;
         } else if (name == TIME) {
-            return (raw.time = number()) != UNUSUAL;
+            raw.time = number();
+            return raw.time != UNUSUAL;
         } else if (name == PROCESS) {
-            return (raw.process = number()) != UNUSUAL;
+            raw.process = number();
+            return raw.process != UNUSUAL;
         } else if (name == TYPE) {
-            return (raw.type = word()) instanceof String type && JepsenEvents.isType(type);
+            raw.type = word();
+            return raw.type instanceof String type && JepsenEvents.isType(type);
         } else if (name == F) {
-            return (raw.f = word()) != UNUSUAL;
+            raw.f = word();
+            return raw.f != UNUSUAL;
         } else if (name == KEY) {
-            return (raw.key = scalar()) != UNUSUAL;
+            raw.key = scalar();
+            return raw.key != UNUSUAL;
         } else if (name == VALUE) {
-            return (raw.value = value()) != UNUSUAL;
+            raw.value = value();
+            return raw.value != UNUSUAL;
         } else if (name == MODE) {
-            return (raw.mode = word()) != UNUSUAL;
+            raw.mode = word();
+            return raw.mode != UNUSUAL;
         } else if (name == NODE) {
-            return (raw.node = word()) != UNUSUAL;
+            raw.node = word();
+            return raw.node != UNUSUAL;
         }
         return other(words.of(buffer, from, close).name(), scalar(), raw);
     }
