@@ -255,7 +255,12 @@
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
           <configuration>
-            <sourceFileExcludes><exclude>**/internal/**</exclude></sourceFileExcludes>
+            <sourceFileExcludes>
+              <exclude>**/internal/**</exclude>
+              <exclude>dev/minos/drivers/**</exclude>
+              <exclude>dev/minos/testbed/**</exclude>
+              <exclude>dev/minos/cli/*/**/*.java</exclude>
+            </sourceFileExcludes>
             <!-- Excluded types come from class files. JDK 17's javadoc crashes on an excluded source type nested in a record. -->
             <disableSourcepathUsage>true</disableSourcepathUsage>
             <additionalDependencies>

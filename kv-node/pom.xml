@@ -17,6 +17,8 @@
     <!-- Classes of integration tests at a time, in one JVM with most of their nodes. They mostly wait for elections and timeouts. -->
     <it.threads>4</it.threads>
     <test.support.excluded>none</test.support.excluded>
+    <!-- It has no API. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

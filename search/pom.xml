@@ -15,7 +15,7 @@
 
   <properties>
     <test.support.harness.excluded>none</test.support.harness.excluded>
-    <!-- All of its packages are internal. -->
+    <!-- It has no API. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 

@@ -1,9 +1,11 @@
 package dev.minos;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,24 +14,27 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.elements.ClassesShould;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SliceRule;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,101 +62,88 @@ final class ArchitectureTest {
                             "search",
                             "drivers"));
 
-    /**
-     * The internal classes, and whole packages, that other modules may use. Names leave out
-     * {@code dev.minos.}. Before adding one, try to move the code to where it is used.
-     */
-    private static final Set<String> SEAMS = Set.of(
-            // The one way to run a command or a thread, and the directories and services of nodes.
-            "fault.internal.support",
-            // Counterexamples have the same words wherever they are shown.
-            "checker.internal.text.Phrases",
-            "checker.internal.text.Excerpts",
-            "checker.internal.explain.OperationPicture",
-            "checker.internal.explain.CitedSteps",
-            // The model of the check command, and its hints.
-            "checker.internal.interpret",
-            // The command and the JUnit recorder treat a user's model differently, and name what a built-in one
-            // ignores.
-            "checker.internal.model.ConfiguredModel",
-            "checker.internal.model.IgnoredResults",
-            // The differences between reads of a set.
-            "history.internal.column.Members",
-            // The check command tries orders of equal times, and cites the lines of joined files.
-            "history.internal.column.EqualTimes",
-            "history.internal.column.Sources",
-            // The check command validates, guesses and prints the rules of --field.
-            "history.internal.format.FieldRule",
-            "history.internal.format.HistoryFile",
-            "history.internal.guess.GuessingReader",
-            // Nodes that a system file starts.
-            "fault.internal.process.ProcessGroup",
-            "fault.internal.process.GracefulStop",
-            // The shared memory of a local cluster, which its clocks use too.
-            "fault.internal.process.SharedMemory",
-            "fault.internal.process.LocalClock",
-            // Nodes in containers, whose links are filtered as those of hosts are.
-            "system.internal.compose",
-            "fault.ssh.internal.Shell",
-            // The record of each process, and the supervisor.
-            "fault.internal.life",
-            // The table of faults.
-            "fault.internal.kind",
-            "fault.internal.effect.Futility",
-            // Readers of formats.
-            "kv.client.internal.sse.EventParser",
-            "kv.internal.pem",
-            // Packages that exist as seams: for systems, and for the verdict of a run.
-            "system.internal.spi",
-            "scenario.internal.result",
-            // The roles and failures of nodes.
-            "scenario.internal.status",
-            // How a run failed, and what its store promises to survive.
-            "scenario.internal.failure",
-            "scenario.internal.verdict.Note",
-            // Reproducing and shrinking, for the commands.
-            "scenario.internal.shrink",
-            // The search has no public API, and its page looks like a report.
-            "search.internal",
-            "search.internal.finding",
-            "scenario.internal.strategy",
-            "scenario.internal.generate",
-            "scenario.internal.sweep",
-            "report.internal.html",
-            "scenario.internal.output.JUnitXml",
-            // "Did you mean"
-            "yaml.internal.Suggestion",
-            // Fitting a scenario to a system.
-            "scenario.internal.file.ScenarioBuilder",
-            "scenario.internal.claim.Claims",
-            // The entry of a known finding contains its scenario.
-            "scenario.internal.file.ScenarioReader",
-            // Searching and shrinking run their episodes on a warm cluster.
-            "scenario.internal.reuse",
-            // The search ends the faults of an episode whose store has stalled.
-            "scenario.internal.client.RunState",
-            "scenario.internal.verdict.MajorityHealth",
-            // The search varies keys and values, and fitting keeps them within a store's limits.
-            "scenario.internal.data",
-            // The search draws from the ranges that the parser declares.
-            "scenario.internal.file.WorkloadReader",
-            // A Maelstrom program, and the requests of its workloads.
-            "system.internal.maelstrom.NodeProgram",
-            "system.internal.maelstrom.Rpc",
-            // What places and searches need of a system file.
-            "system.described.internal.file.Traits",
-            // Commands start the preflight and print its exchanges.
-            "system.internal.preflight.Probeable",
-            // The page of 'minos check'.
-            "report.internal.history.HistoryReport",
-            "report.internal.timeline.Witnesses",
-            // What the JUnit extension runs.
-            "testbed.internal.Testbed",
-            // Man pages.
-            "cli.internal.command.Subcommands");
+    /** The packages that each module owns, with all below them. Names leave out {@code dev.minos.}. */
+    private static final Map<String, Set<String>> ROOTS = Map.ofEntries(
+            entry("checker", Set.of("checker", "history")),
+            entry("fault-injector", Set.of("fault")),
+            entry("kv-client", Set.of("kv.client")),
+            entry("kv-node", Set.of("kv")),
+            entry("harness", Set.of("scenario", "system", "yaml")),
+            entry("report", Set.of("report")),
+            entry("search", Set.of("search")),
+            entry("drivers", Set.of("drivers", "system.described")),
+            entry("scenarios", Set.of("testbed", "cli")),
+            entry("junit", Set.of("junit")),
+            entry("packaging", Set.of("packaging")),
+            entry("planted-bugs", Set.of("bugs")));
 
-    private static final Pattern INTERNAL_IMPORT =
-            Pattern.compile("(?m)^import (?:static )?(dev\\.minos[a-z.]*\\.internal[a-z0-9.]*)\\.([A-Z]\\w*)");
+    /** Nothing below these roots is API, unless compat/api.txt lists it, so they need no {@code internal} packages. */
+    private static final Set<String> WITHOUT_API = Set.of("kv", "search", "drivers", "testbed", "cli", "bugs");
+
+    /**
+     * The packages that are no API, but that each module exports to the others. Before adding one, try to move the code to
+     * where it is used.
+     */
+    private static final Map<String, Set<String>> EXPORTS = Map.ofEntries(
+            entry(
+                    "checker",
+                    Set.of(
+                            "checker.internal.explain",
+                            "checker.internal.interpret",
+                            "checker.internal.model",
+                            "checker.internal.text",
+                            "history.internal.column",
+                            "history.internal.format",
+                            "history.internal.guess")),
+            entry(
+                    "drivers",
+                    Set.of("drivers", "drivers.compose", "drivers.driver", "drivers.maelstrom", "drivers.preflight")),
+            entry(
+                    "fault-injector",
+                    Set.of(
+                            "fault.internal.disk",
+                            "fault.internal.effect",
+                            "fault.internal.language",
+                            "fault.internal.life",
+                            "fault.internal.linux",
+                            "fault.internal.machine",
+                            "fault.internal.namespace",
+                            "fault.internal.plan",
+                            "fault.internal.process",
+                            "fault.internal.support",
+                            "fault.ssh.internal")),
+            entry(
+                    "harness",
+                    Set.of(
+                            "scenario.internal.claim",
+                            "scenario.internal.client",
+                            "scenario.internal.data",
+                            "scenario.internal.failure",
+                            "scenario.internal.file",
+                            "scenario.internal.output",
+                            "scenario.internal.record",
+                            "scenario.internal.result",
+                            "scenario.internal.reuse",
+                            "scenario.internal.run",
+                            "scenario.internal.shrink",
+                            "scenario.internal.status",
+                            "scenario.internal.verdict",
+                            "scenario.internal.workload",
+                            "system.internal.host",
+                            "system.internal.spi",
+                            "yaml.internal")),
+            entry("kv-client", Set.of("kv.client.internal.sse")),
+            entry("kv-node", Set.of("kv", "kv.http", "kv.pem", "kv.raft", "kv.store")),
+            entry("report", Set.of("report.internal.history", "report.internal.html", "report.internal.timeline")),
+            entry("scenarios", Set.of("cli.command", "testbed", "testbed.builtin")),
+            entry("search", Set.of("search", "search.finding", "search.generate", "search.strategy")));
+
+    private static final Pattern IMPORT =
+            Pattern.compile("(?m)^import (?:static )?dev\\.minos\\.([a-z0-9.]+)\\.([A-Z]\\w*)");
+    private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public ");
+
+    private static final List<Source> SOURCES =
+            ROOTS.keySet().stream().flatMap(Source::of).toList();
 
     private static final String[] CHECKER = {"dev.minos.history..", "dev.minos.checker.."};
 
@@ -177,45 +169,68 @@ final class ArchitectureTest {
     }
 
     @Test
-    void modulesUseEachOthersInternalsOnlyThroughTheSeams() {
-        assertNoneBetweenModules((from, to) -> to.getPackageName().contains(".internal")
-                && !isSeam(to.getName().replaceFirst("\\$.*", "")));
-    }
-
-    @Test
-    void theSeamsAreAllInUse() throws IOException {
-        Set<String> unused = new HashSet<>(SEAMS);
-        Stream.concat(
-                        crossings().map(use -> use.getTargetClass().getName().replaceFirst("\\$.*", "")),
-                        internalImportsOnTop().stream())
-                .forEach(name -> unused.removeAll(entriesFor(name)));
-        assertEquals(Set.of(), unused);
-    }
-
-    /** These depend on this module, so only their sources are at hand. Planted bugs alter the node's internals by design. */
-    @Test
-    void theModulesOnTopImportInternalsOnlyThroughTheSeams() throws IOException {
+    void eachClassIsBelowARootOfItsModule() {
         assertEquals(
                 List.of(),
-                internalImportsOnTop().stream().filter(name -> !isSeam(name)).toList());
+                SOURCES.stream()
+                        .filter(source -> !ROOTS.get(source.module()).contains(rootOf(source.pack())))
+                        .toList());
     }
 
-    private static List<String> internalImportsOnTop() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (String module : List.of("junit", "packaging")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Matcher imported = INTERNAL_IMPORT.matcher(Files.readString(file));
-                    while (imported.find()) {
-                        String name = imported.group(1) + "." + imported.group(2);
-                        if (!Files.exists(source(module, name))) {
-                            names.add(name);
-                        }
-                    }
+    @Test
+    void noModuleHasTwoClassesOfOneName() {
+        Set<String> seen = new HashSet<>();
+        assertEquals(
+                List.of(),
+                SOURCES.stream()
+                        .filter(source -> !seen.add(source.module() + " " + source.name()))
+                        .toList());
+    }
+
+    @Test
+    void everyPublicTypeIsInternalOrListedAsApi() throws IOException {
+        Set<String> listed = api();
+        assertEquals(
+                listed,
+                SOURCES.stream()
+                        .filter(source -> isApi(source.pack()) || listed.contains(source.qualified()))
+                        .filter(source -> PUBLIC_TYPE.matcher(source.text()).find())
+                        .map(Source::qualified)
+                        .collect(toCollection(TreeSet::new)));
+    }
+
+    @Test
+    void theCheckedExceptionsOfTheApiAreApi() throws IOException {
+        Set<String> listed = api();
+        assertEquals(
+                List.of(),
+                CLASSES.stream()
+                        .filter(type -> listed.contains(topLevelName(type)))
+                        .flatMap(type -> type.getCodeUnits().stream())
+                        .filter(unit -> unit.getModifiers().contains(JavaModifier.PUBLIC))
+                        .flatMap(unit -> unit.getThrowsClause().getTypes().stream())
+                        .filter(thrown -> MODULE_OF.containsKey(thrown) && !listed.contains(topLevelName(thrown)))
+                        .toList());
+    }
+
+    /** Planted bugs are exempt, because they alter the inside of the node. */
+    @Test
+    void modulesImportExactlyTheApiAndTheExportedPackages() throws IOException {
+        Set<String> listed = api();
+        Map<String, String> owners = SOURCES.stream().collect(toMap(Source::qualified, Source::module));
+        Map<String, Set<String>> imported = new TreeMap<>();
+        for (Source source : SOURCES) {
+            for (MatchResult used : IMPORT.matcher(source.text()).results().toList()) {
+                String type = "dev.minos." + used.group(1) + "." + used.group(2);
+                String owner = owners.get(type);
+                if (!owner.equals(source.module())
+                        && !listed.contains(type)
+                        && !source.module().equals("planted-bugs")) {
+                    imported.computeIfAbsent(owner, module -> new TreeSet<>()).add(used.group(1));
                 }
             }
         }
-        return names;
+        assertEquals(EXPORTS, imported);
     }
 
     @Test
@@ -225,26 +240,9 @@ final class ArchitectureTest {
                 && !to.getPackageName().equals("dev.minos.kv.pem"));
     }
 
-    /** Public types keep their packages, so some packages span two modules and the compiler would allow this. */
+    /** A package holds both the entry points of its sub-packages and the types that they share. */
     @Test
-    void noModuleUsesAPackagePrivatePartOfAnother() {
-        assertNoneBetweenModules((from, to) -> !isExported(to));
-        assertEquals(
-                List.of(),
-                CLASSES.stream()
-                        .flatMap(type -> type.getAccessesFromSelf().stream())
-                        .filter(access -> areInDifferentModules(access.getOriginOwner(), access.getTargetOwner()))
-                        .filter(access -> access.getTarget()
-                                .resolveMember()
-                                .filter(member -> !isExported(member))
-                                .isPresent())
-                        .map(access -> access.getDescription())
-                        .toList());
-    }
-
-    /** Public types keep their packages, so a facade shares one with the types that its implementation uses. */
-    @Test
-    void packagesFormNoCycleAtAnyDepthButThroughAFacade() {
+    void packagesFormNoCycleButWithTheirSubPackages() {
         // With a pattern, ArchUnit would compile a regular expression for each dependency.
         SliceAssignment packages = new SliceAssignment() {
             @Override
@@ -260,17 +258,17 @@ final class ArchitectureTest {
         };
         SliceRule rule = slices().assignedFrom(packages).should().beFreeOfCycles();
         for (String facade : CLASSES.stream().map(JavaClass::getPackageName).collect(toSet())) {
-            if (!facade.contains(".internal")) {
-                // ArchUnit's own predicates would match a regular expression for each facade and dependency.
-                rule = rule.ignoreDependency(
-                        DescribedPredicate.describe(
-                                facade, from -> from.getPackageName().equals(facade)),
-                        resideInAPackage(facade + ".internal.."));
-            }
+            // The documented classes of the drivers cannot move to their root.
+            String below = facade.equals("dev.minos.system.described") ? "dev.minos.drivers" : facade + ".";
+            rule = rule.ignoreDependency(
+                    DescribedPredicate.describe(
+                            facade, from -> from.getPackageName().equals(facade)),
+                    DescribedPredicate.describe(below, to -> to.getPackageName().startsWith(below)));
         }
         rule.check(CLASSES);
     }
 
+    /** The two classes that start runs pass the answer on. */
     @Test
     void onlyTheRunPolicyAsksWhatKindOfRunItIs() {
         noClasses()
@@ -279,7 +277,7 @@ final class ArchitectureTest {
                         .map(name -> "dev.minos.scenario.internal." + name)
                         .toArray(String[]::new))
                 .and()
-                .doNotHaveSimpleName("RunPolicy")
+                .haveNameNotMatching(".*\\.(RunPolicy|ScenarioRun|SuiteRun)")
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(
                         "tells the kind of run",
@@ -288,6 +286,7 @@ final class ArchitectureTest {
                                         "RunPolicy.generated",
                                         "RunPolicy.drawn",
                                         "RunPolicy.repeated",
+                                        "RunOrigin.drawn",
                                         "Setup.drawn")
                                 .contains(call.getTargetOwner().getSimpleName() + "." + call.getName())))
                 .check(CLASSES);
@@ -356,7 +355,15 @@ final class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "dev.minos.history..", "dev.minos.checker..", "dev.minos.fault..", "dev.minos.scenario..")
+                        "dev.minos.history..",
+                        "dev.minos.checker..",
+                        "dev.minos.fault..",
+                        "dev.minos.scenario..",
+                        "dev.minos.search..",
+                        "dev.minos.testbed..")
+                .and()
+                // It makes the names of journals unique.
+                .doNotHaveSimpleName("SearchDirectory")
                 .should()
                 .callMethod(Math.class, "random")
                 .orShould()
@@ -384,23 +391,32 @@ final class ArchitectureTest {
         return MODULE_OF.containsKey(to) && !MODULE_OF.get(to).equals(MODULE_OF.get(from));
     }
 
-    private static boolean isExported(HasModifiers part) {
-        return part.getModifiers().contains(JavaModifier.PUBLIC)
-                || part.getModifiers().contains(JavaModifier.PROTECTED);
+    private static Set<String> api() throws IOException {
+        return Files.readAllLines(Path.of("../compat/api.txt")).stream()
+                .filter(line -> line.startsWith("dev."))
+                .collect(toCollection(TreeSet::new));
     }
 
-    private static boolean isSeam(String className) {
-        return entriesFor(className).stream().anyMatch(SEAMS::contains);
+    private static boolean isApi(String pack) {
+        return !pack.contains(".internal") && !WITHOUT_API.contains(rootOf(pack));
     }
 
-    private static List<String> entriesFor(String className) {
-        String name = className.substring("dev.minos.".length());
-        return List.of(name, name.substring(0, name.lastIndexOf('.')));
+    /** Returns the longest root that contains the package, or "" if none does. */
+    private static String rootOf(String pack) {
+        return ROOTS.values().stream()
+                .flatMap(Set::stream)
+                .filter(root -> (pack + ".").startsWith("dev.minos." + root + "."))
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
+    }
+
+    private static String topLevelName(JavaClass type) {
+        return type.getName().replaceFirst("\\$.*", "");
     }
 
     private static String findModule(JavaClass type) {
         return MODULES.keySet().stream()
-                .filter(module -> Files.exists(source(module, type.getName().replaceFirst("\\$.*", ""))))
+                .filter(module -> Files.exists(source(module, topLevelName(type))))
                 .findFirst()
                 .orElse(null);
     }
@@ -411,5 +427,36 @@ final class ArchitectureTest {
 
     private static ClassesShould noneOf(String... packages) {
         return noClasses().that().resideInAnyPackage(packages).should();
+    }
+
+    /** A main source file. The modules on top of this one are not on its class path, so only their sources are at hand. */
+    private record Source(String module, String pack, String name) {
+        static Stream<Source> of(String module) {
+            Path root = Path.of("..", module, "src/main/java");
+            try (Stream<Path> files = Files.walk(root)) {
+                return files
+                        .filter(file -> Files.isRegularFile(file) && !file.endsWith("package-info.java"))
+                        .map(file -> new Source(
+                                module,
+                                root.relativize(file.getParent()).toString().replace(File.separatorChar, '.'),
+                                file.getFileName().toString().replace(".java", "")))
+                        .toList()
+                        .stream();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        String qualified() {
+            return pack + "." + name;
+        }
+
+        String text() {
+            try {
+                return Files.readString(source(module, qualified()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }
