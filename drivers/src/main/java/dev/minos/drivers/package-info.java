@@ -1,4 +1,9 @@
-/** The clusters that a system file describes: started here, in containers, or already running. Start at {@link DescribedSystem}. */
+/**
+ * The clusters that a system file describes. Start at {@link DescribedSystem}.
+ *
+ * <p>{@code DescribedCluster} is the part of a system that follows from its file. {@code DescribedSystem} adds nodes
+ * that Minos starts, and {@code DrivenSystem} a cluster that is already running.
+ */
 @NullMarked
 package dev.minos.drivers;
 

@@ -8,6 +8,16 @@
  * and data. The job runs the {@code PlannedEpisode} on its cluster, as its {@code Handling} says. {@code Calibration} then
  * updates the profile, the {@code EpisodeResult} goes into the {@code Journal}, and {@code Findings} keeps a new failure
  * for {@code Replays}.
+ *
+ * <p><b>The search prefers what it has tried least.</b> It does not learn which faults find bugs, because two cores
+ * give too few episodes for that. The {@code Scheduler} shares the time among the strategies, and {@code Search} runs
+ * the episodes on a {@code WarmCluster} of a {@code SearchedSystem}, which {@code SearchedPlace} implements.
+ * {@code Calibration} keeps what was measured in a {@code StoreProfile}, {@code SearchParameters} has the shares and
+ * odds, and {@code JobLimit} admits clusters by their processor time and memory.
+ *
+ * <p><b>The engine knows no strategy.</b> {@code Strategies} lists them. What one needs of the engine is a method or a
+ * trait of {@code Strategy}, or the {@code Handling} of its draft. What the engine has found out reaches it in its
+ * {@code DrawContext}.
  */
 @NullMarked
 package dev.minos.search;

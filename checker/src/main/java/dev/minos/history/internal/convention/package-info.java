@@ -1,4 +1,10 @@
-/** What the built-in models take a recorded operation to mean; start at {@code Conventions}. Not API. */
+/**
+ * What the built-in models take a recorded operation to mean; start at {@code Conventions}. Not API.
+ *
+ * <p>{@code Conventions} writes that meaning into the columns, on which the fast engines work, and
+ * {@code column.Originals} keeps each cell that it replaces. {@code ModelInput} gives every other model the recorded
+ * operation, with the few conventions that {@code Model.verbatim} turns off.
+ */
 @NullMarked
 package dev.minos.history.internal.convention;
 

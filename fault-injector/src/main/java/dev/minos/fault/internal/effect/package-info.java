@@ -1,4 +1,9 @@
-/** How each fault is applied, verified and healed. Not API. */
+/**
+ * How each fault is applied, verified and healed. Not API.
+ *
+ * <p><b>A node's build is state of the cluster</b> ({@code Builds}), so no other fault knows of upgrades. The second
+ * build is a node option of the scenario: replays keep it, and no other episode shares such a cluster.
+ */
 @NullMarked
 package dev.minos.fault.internal.effect;
 
