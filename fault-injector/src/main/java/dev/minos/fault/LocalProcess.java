@@ -1,6 +1,6 @@
 package dev.minos.fault;
 
-import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.LoggedProcess;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.GracefulStop;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node's process on this machine, supervised by a guard. Safe for use by many threads. */
-public final class LocalProcess implements NodeProcess {
+public final class LocalProcess implements LoggedProcess {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private volatile Spec spec;
@@ -325,21 +325,6 @@ public final class LocalProcess implements NodeProcess {
     @Override
     public ProcessLog lives() {
         return lives;
-    }
-
-    @Override
-    public void foreseeEnd() {
-        lives.requestExit(ProcessEvent.ANY_CODE);
-    }
-
-    @Override
-    public void damaged(boolean now) {
-        lives.damaged(now);
-    }
-
-    @Override
-    public boolean isDamaged() {
-        return lives.isDamaged();
     }
 
     @Override

@@ -5,9 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Limit;
-import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
-import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.LoggedProcess;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.GracefulStop;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * A container as a node's process. The engine's {@code start --attach} runs as long as the container: its output is the
  * log, and its exit code the container's. Thread-safe.
  */
-final class Container implements NodeProcess {
+final class Container implements LoggedProcess {
     /** The default interval and timeout of a health check. */
     private static final long HEALTH_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -441,21 +440,6 @@ final class Container implements NodeProcess {
     @Override
     public ProcessLog lives() {
         return lives;
-    }
-
-    @Override
-    public void foreseeEnd() {
-        lives.requestExit(ProcessEvent.ANY_CODE);
-    }
-
-    @Override
-    public void damaged(boolean now) {
-        lives.damaged(now);
-    }
-
-    @Override
-    public boolean isDamaged() {
-        return lives.isDamaged();
     }
 
     @Override

@@ -4,9 +4,8 @@ import static dev.minos.fault.internal.process.GracefulStop.KILLED;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Limit;
-import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
-import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.LoggedProcess;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.process.CgroupLimit;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * A node's process on another host, in a session of its own, so that a signal reaches everything that it has started. A
  * shell waits for it there and records its exit code. Safe for use by many threads.
  */
-public final class RemoteProcess implements NodeProcess {
+public final class RemoteProcess implements LoggedProcess {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration EXIT = Duration.ofSeconds(2);
     /** Ten a second. */
@@ -271,21 +270,6 @@ public final class RemoteProcess implements NodeProcess {
     @Override
     public ProcessLog lives() {
         return lives;
-    }
-
-    @Override
-    public void foreseeEnd() {
-        lives.requestExit(ProcessEvent.ANY_CODE);
-    }
-
-    @Override
-    public void damaged(boolean now) {
-        lives.damaged(now);
-    }
-
-    @Override
-    public boolean isDamaged() {
-        return lives.isDamaged();
     }
 
     @Override

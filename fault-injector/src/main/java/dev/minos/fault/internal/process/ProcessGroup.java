@@ -5,7 +5,7 @@ import dev.minos.fault.Limit;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Scarcity;
 import dev.minos.fault.internal.life.ExitRule;
-import dev.minos.fault.internal.life.ProcessEvent;
+import dev.minos.fault.internal.life.LoggedProcess;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.fault.internal.life.ProcessLog;
 import dev.minos.fault.internal.support.ForEach;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * A node of one or more processes, made anew for each start. Faults hit all of them; when one exits by itself the others
  * are killed, and the node has exited with that code. The first process gives the node its pid. Thread-safe.
  */
-public final class ProcessGroup implements NodeProcess {
+public final class ProcessGroup implements LoggedProcess {
     /** Begins the line in the log that names the process which exited. */
     public static final String NOTE = "minos: the process ";
 
@@ -262,21 +262,6 @@ public final class ProcessGroup implements NodeProcess {
     @Override
     public ProcessLog lives() {
         return lives;
-    }
-
-    @Override
-    public void foreseeEnd() {
-        lives.requestExit(ProcessEvent.ANY_CODE);
-    }
-
-    @Override
-    public void damaged(boolean now) {
-        lives.damaged(now);
-    }
-
-    @Override
-    public boolean isDamaged() {
-        return lives.isDamaged();
     }
 
     @Override
