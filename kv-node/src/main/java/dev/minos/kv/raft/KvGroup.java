@@ -192,11 +192,6 @@ public final class KvGroup {
         return machine.clock();
     }
 
-    /** Whether more entries are under way than small writes cause while the log keeps up. */
-    public boolean isBacklogged() {
-        return entries.isBacklogged() || consulEntries.isBacklogged();
-    }
-
     private CompletableFuture<Result> propose(Command command) {
         return propose(command, () -> true);
     }

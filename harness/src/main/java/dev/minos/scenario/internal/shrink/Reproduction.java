@@ -19,9 +19,8 @@ public record Reproduction(
     /** The name of the file that reproduces a finding. Further findings of the same run have a number in theirs. */
     public static final String FILE = "finding.yaml";
 
-    /** Writes the scenario into a directory, also under its own name as earlier releases did, and returns its file. */
+    /** Writes the scenario into a directory and returns its file. */
     public Path write(Path directory) throws IOException {
-        AtomicFiles.write(directory.resolve(scenario.name() + ".yaml"), ScenarioYaml.text(scenario));
         Path file = directory.resolve(FILE);
         AtomicFiles.write(file, ScenarioYaml.text(scenario));
         return file;

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * groups that take turns, so it waits for them, but no longer than the last entry took.
  */
 public final class WriteBatcher {
-    private static final int BACKLOG_ENTRIES = 16;
-
     /** Fewer writers would lose more by waiting for each other than they save. */
     private static final int LEAST_GATHERED = 4;
 
@@ -85,11 +83,6 @@ public final class WriteBatcher {
         return member.answer()
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(WriteBatcher::fail);
-    }
-
-    /** Whether more entries are under way than small writes cause while the log keeps up. */
-    public synchronized boolean isBacklogged() {
-        return underWay >= BACKLOG_ENTRIES;
     }
 
     private void limitWaitOf(SharedEntry entry, long nanos) {

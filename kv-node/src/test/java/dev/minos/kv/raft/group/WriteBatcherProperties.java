@@ -2,7 +2,6 @@ package dev.minos.kv.raft.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -146,21 +145,6 @@ final class WriteBatcherProperties {
             }
             entry.succeed();
         }
-    }
-
-    @Test
-    void unansweredEntriesAreABacklogUntilTheyAreAnswered() {
-        WriteBatcher entries = entries(LONG);
-        entries.add(write(0, 0, null), 1);
-        assertFalse(entries.isBacklogged());
-        for (int value = 1; value < 100; value++) {
-            entries.add(write(0, value, null), 1);
-        }
-        assertTrue(entries.isBacklogged());
-        while (!proposed.isEmpty()) {
-            proposed.remove().succeed();
-        }
-        assertFalse(entries.isBacklogged());
     }
 
     @Test
