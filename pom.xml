@@ -92,7 +92,7 @@
     <test.support>${maven.multiModuleProjectDirectory}/test-support</test.support>
     <!-- Browser needs Selenium. A module that has it sets this to "none". -->
     <test.support.excluded>**/testing/Browser.java</test.support.excluded>
-    <!-- The same for the builders that need the harness. -->
+    <!-- The same for the stores and builders for tests of the harness. -->
     <test.support.harness.excluded>**/testing/harness/*.java</test.support.harness.excluded>
     <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>

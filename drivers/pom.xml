@@ -14,6 +14,7 @@
   <description>Runs and speaks to stores that a system file describes.</description>
 
   <properties>
+    <test.support.harness.excluded>none</test.support.harness.excluded>
     <!-- These tests mostly wait, and scenarios waits for them. -->
     <test.forks>2</test.forks>
     <!-- The verifier must find every class that a client needs, although some of their dependencies are excluded. -->

@@ -1,4 +1,4 @@
-/** Builders for the records of the harness. Only a module that sets {@code test.support.harness.excluded} has them. */
+/** Stores to test against, and builders of results. Only a module that sets {@code test.support.harness.excluded} has them. */
 @NullMarked
 package dev.minos.testing.harness;
 

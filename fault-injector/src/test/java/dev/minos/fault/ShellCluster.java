@@ -59,17 +59,17 @@ public final class ShellCluster implements Cluster, AutoCloseable {
     }
 
     /** The node ends as soon as it is started. */
-    void breakNode(String node) throws IOException {
+    public void breakNode(String node) throws IOException {
         Files.createFile(root.resolve(node).resolve("broken"));
     }
 
     /** The node ends as soon as it is started without this file. */
-    void refuseWithout(String node, Path file) throws IOException {
+    public void refuseWithout(String node, Path file) throws IOException {
         Files.writeString(root.resolve(node).resolve("needs"), file.toString());
     }
 
     /** The node runs but no longer says that it is up. */
-    void deafen(String node) throws IOException {
+    public void deafen(String node) throws IOException {
         Files.delete(root.resolve(node).resolve("up"));
     }
 

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A store in memory that answers as a cluster does, one request after the other; some requests and some answers are lost on
  * the way. It can be told to be wrong in one way.
  */
-final class FakeStore {
+public final class FakeStore {
     /** In which way it is wrong. */
-    enum Bug {
+    public enum Bug {
         NONE,
         /** Nothing that is wrong: watches are told, now and then, that what comes next is forgotten. */
         REMEMBERS_LITTLE,
@@ -62,7 +62,7 @@ final class FakeStore {
 
     private record Entry(String value, long version, long expiresNanos) {}
 
-    FakeStore(Bug bug, long seed) {
+    public FakeStore(Bug bug, long seed) {
         this.bug = bug;
         this.random = new SplittableRandom(seed);
     }

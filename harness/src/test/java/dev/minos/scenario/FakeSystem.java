@@ -23,13 +23,13 @@ public final class FakeSystem implements SystemUnderTest {
     private final Function<Request, Reply> third;
 
     /** With this, a watch never breaks. */
-    volatile boolean repeatsOneEvent;
+    public volatile boolean repeatsOneEvent;
 
-    FakeSystem(FakeStore store) {
+    public FakeSystem(FakeStore store) {
         this(store, store);
     }
 
-    FakeSystem(FakeStore store, FakeStore third) {
+    public FakeSystem(FakeStore store, FakeStore third) {
         this(store, store::ask, third::ask);
     }
 

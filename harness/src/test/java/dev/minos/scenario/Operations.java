@@ -1,10 +1,10 @@
 package dev.minos.scenario;
 
 /** The operations of the built-in workloads by their words in a mix, such as {@code consistent-read}. */
-final class Operations {
+public final class Operations {
     private Operations() {}
 
-    static OperationKind kind(String word) {
+    public static OperationKind kind(String word) {
         return word.endsWith("-read")
                 ? OperationKind.of("read").inMode(word.replaceFirst("-read$", ""))
                 : OperationKind.of(word);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class SystemFileTest {
+public final class SystemFileTest {
     private static final Path SYSTEMS = Path.of("..", "systems");
     private static final String GOOD = """
             name: mine
@@ -158,7 +158,7 @@ final class SystemFileTest {
         }
     }
 
-    static Set<String> names(JsonNode term) {
+    public static Set<String> names(JsonNode term) {
         return term.path("properties").properties().stream()
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
