@@ -282,4 +282,25 @@ final class FittingModesTest {
                 .getMessage();
         assertTrue(String.valueOf(message).contains(words), message);
     }
+
+    @Test
+    void theBoundOfARoleFollowsItsModeIntoTheRecordedFile() {
+        Scenario written = ScenarioFile.parse("s.yaml", """
+                name: bounded
+                description: Reads with a bound.
+                workload:
+                  keys: 1
+                  clients: [{count: 1, rate: 1, mix: {write: 1, consistent-read: 1, leader-local-read: 1}}]
+                time: 1s
+                expect: {consistent: linearizable, leader-local: any}
+                max-staleness: {leader-local: 2s}
+                """);
+        Scenario fitted = new Fitting(new MinosFactory()).of(written).scenario();
+
+        assertEquals(
+                Map.of("default", Duration.ofSeconds(2)),
+                ScenarioFile.parse("s.yaml", ScenarioYaml.text(fitted))
+                        .workload()
+                        .maxStaleness());
+    }
 }

@@ -14,7 +14,6 @@ import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.generate.WorkloadSource;
 import dev.minos.search.strategy.Nightly;
-import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -94,8 +93,8 @@ final class FaultLanguageTest {
         Map<FaultFamily, String> others = Stream.of(FaultFamily.values())
                 .filter(family -> family != FaultFamily.ADMIN)
                 .collect(Collectors.toMap(family -> family, family -> ""));
-        Scope scope =
-                new Scope(system, new Scope.Wish(WorkloadSource.builtIn(Catalogue::scenario), others, false, Set.of()));
+        Scope scope = new Scope(
+                system, new Scope.Wish(Repertoire.complete(BuiltIn::scenario).workloads(), others, false, Set.of()));
         List<CoverageProperties.Ran> all = CoverageProperties.search(
                 SimulatedStore.PRIMARY, new Episodes(system, scope, 1, new SearchRecord()), ran -> ran.size() == 60);
 
@@ -129,7 +128,7 @@ final class FaultLanguageTest {
     void aSingleNodeGetsNoDiskErrorUnlessACrashFollows() {
         Scope scope = scope(SimulatedStore.PRIMARY.on(1), Map.of(FaultFamily.KILL, "", FaultFamily.POWER, ""));
         Set<String> verbs = new TreeSet<>(scope.entry().faults());
-        Nightly.suite(Repertoire.complete(Catalogue::scenario).forCluster(1, true), 1, Duration.ofHours(1))
+        Nightly.suite(Repertoire.complete(BuiltIn::scenario).forCluster(1, true), 1, Duration.ofHours(1))
                 .scenarios()
                 .forEach(scenario -> scenario.faults().forEach(fault -> verbs.add(FaultKind.nameOf(fault.line()))));
         verbs.retainAll(Set.of("slow-fsync", "disk-error", "disk-full"));
@@ -149,7 +148,7 @@ final class FaultLanguageTest {
     }
 
     private static Scope scope(SearchedSystem system, Map<FaultFamily, String> excluded) {
-        Map<String, WorkloadSource> workloads = WorkloadSource.builtIn(Catalogue::scenario);
+        Map<String, WorkloadSource> workloads = WorkloadSource.builtIn(BuiltIn::scenario);
         workloads.keySet().retainAll(Set.of(WorkloadSource.REGISTERS));
         return new Scope(system, new Scope.Wish(workloads, excluded, false, Set.of()));
     }

@@ -14,7 +14,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.RunDirectory;
-import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.harness.ModeResultBuilder;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
@@ -89,7 +88,13 @@ final class ReplayTest {
         write(
                 "{'time':12000000000,'id':1,'phase':'installed','fault':'pause n1','intent':'pause n1'}",
                 "{'time':13000000000,'id':1,'phase':'healed','fault':'pause n1','intent':'pause n1'}");
-        Scenario smaller = Catalogue.scenario("swarm").orElseThrow().withNodes(3);
+        Scenario smaller = ScenarioFile.parse(
+                        "five.yaml",
+                        SCENARIO.formatted("time: 30s")
+                                .replace(
+                                        "fault: isolate leader, for: 6s",
+                                        "faults: [kill n4, kill n5, pause n1], pattern: swarm, rest: 3s, hold: 6s, for: 30s"))
+                .withNodes(3);
         Files.writeString(new RunDirectory(directory).scenario(), ScenarioYaml.text(smaller));
         assertEquals(3, Replay.of(new RunDirectory(directory)).scenario().nodes());
     }

@@ -1,4 +1,4 @@
-package dev.minos.scenario;
+package dev.minos.search.strategy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,26 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.fault.Plan;
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.file.Suite;
+import dev.minos.search.BuiltIn;
 import dev.minos.search.generate.Repertoire;
-import dev.minos.search.strategy.Nightly;
-import dev.minos.testbed.builtin.Catalogue;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-final class SwarmTest {
+final class NightlyTest {
     @Test
     void theSeedDecidesEverything() {
-        Suite suite = Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofHours(3));
-        assertEquals(suite, Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofHours(3)));
-        assertNotEquals(suite, Nightly.suite(Repertoire.complete(Catalogue::scenario), 8, Duration.ofHours(3)));
+        Suite suite = Nightly.suite(Repertoire.complete(BuiltIn::scenario), 7, Duration.ofHours(3));
+        assertEquals(suite, Nightly.suite(Repertoire.complete(BuiltIn::scenario), 7, Duration.ofHours(3)));
+        assertNotEquals(suite, Nightly.suite(Repertoire.complete(BuiltIn::scenario), 8, Duration.ofHours(3)));
         assertTrue(suite.scenarios().size() > 100);
         assertEquals(
                 1,
-                Nightly.suite(Repertoire.complete(Catalogue::scenario), 7, Duration.ofSeconds(1))
+                Nightly.suite(Repertoire.complete(BuiltIn::scenario), 7, Duration.ofSeconds(1))
                         .scenarios()
                         .size());
     }
@@ -34,7 +35,7 @@ final class SwarmTest {
     void everyScenarioBreaksSomethingAndCanBeWrittenAndReadAgain() {
         Set<String> faults = new HashSet<>();
         Set<String> work = new HashSet<>();
-        for (Scenario scenario : Nightly.suite(Repertoire.complete(Catalogue::scenario), 3, Duration.ofHours(3))
+        for (Scenario scenario : Nightly.suite(Repertoire.complete(BuiltIn::scenario), 3, Duration.ofHours(3))
                 .scenarios()) {
             assertEquals(scenario, ScenarioFile.parse("swarm.yaml", ScenarioYaml.text(scenario)));
             assertFalse(scenario.plan().steps().isEmpty(), scenario::toString);
@@ -50,17 +51,5 @@ final class SwarmTest {
                 faults.containsAll(Set.of("kill it", "kill all", "partition ring", "lose", "delay", "remove", "clock")),
                 faults::toString);
         assertTrue(work.containsAll(Set.of("registers", "counter", "set", "lock", "watch", "pages")), work::toString);
-    }
-
-    @Test
-    void aRunWithoutEndStopsAtWhatItForbids() {
-        Scenario soak = Catalogue.scenario("soak").orElseThrow();
-        assertTrue(soak.timing().endless());
-        assertEquals(Set.of("consistent"), soak.stopAt());
-        assertEquals(soak, ScenarioFile.parse("soak.yaml", ScenarioYaml.text(soak)));
-        Scenario shorter = soak.withTime(Duration.ofMinutes(5));
-        assertTrue(shorter.timing().endless());
-        assertEquals(shorter, ScenarioFile.parse("soak.yaml", ScenarioYaml.text(shorter)));
-        assertFalse(Catalogue.scenario("healthy").orElseThrow().timing().endless());
     }
 }

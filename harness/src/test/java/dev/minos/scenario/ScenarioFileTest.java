@@ -5,31 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.fault.Plan;
 import dev.minos.fault.Schedules;
 import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.file.ScenarioYaml;
-import dev.minos.scenario.internal.file.ScheduleReader;
-import dev.minos.scenario.internal.file.WorkloadReader;
-import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.ReadMode;
-import dev.minos.testbed.builtin.Catalogue;
-import dev.minos.testbed.minos.MinosOptions;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -199,33 +186,6 @@ final class ScenarioFileTest {
                         "schedule:\n  - for: 1s\n    faults:\n      - kill n1\n      - puase n2\nexpect"));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "snapshot-evry: 9         | Nodes have no option 'snapshot-evry'. Did you mean 'snapshot-every'?",
-                "snapshot-every: 9        | --snapshot-every 9 is less than 10 entries.",
-                "snapshot-every: often    | Invalid value for option '--snapshot-every': 'often' is not a long.",
-                "spares: 3                | The node option 'spares' is 3, expected less than the 3 nodes.",
-                "failpoints: yes          | 'failpoints' is 'yes', expected true or false.",
-                "listeners: n4            | --listeners: 'n4' is not among the peers [n1, n2, n3].",
-                "data: elsewhere          | option '--data' (DIR) should be specified only once.",
-            })
-    void aNodeOptionThatNoNodeStartsWithIsTold(String option, String sentence, @TempDir Path directory)
-            throws IOException {
-        Path file = directory.resolve("f.yaml");
-        Files.writeString(file, GOOD + "node-options:\n  groups: 2\n  " + option + "\n");
-        FileMistakeException e = assertThrows(FileMistakeException.class, () -> ScenarioFile.readForMinos(file));
-        assertEquals(file + ":18: " + sentence, e.getMessage());
-    }
-
-    @Test
-    void nodesStartWithTheOptionsOfEveryBuiltInScenario() {
-        for (Scenario scenario : Catalogue.scenarios()) {
-            assertNull(MinosOptions.mistake(scenario.nodeOptions(), scenario.nodes()), scenario.name());
-        }
-    }
-
     @Test
     void aSeedAndWhatLogsMustTellAreReadAndWritten() {
         Scenario scenario = ScenarioFile.parse("f.yaml", GOOD + "seed: 42\nevidence: [installed, 'it''s']\n");
@@ -255,7 +215,9 @@ final class ScenarioFileTest {
 
     @Test
     void aShorterTimeLeavesOutStepsButNeverEveryFault() {
-        Scenario scenario = Catalogue.scenario("kill-leader").orElseThrow();
+        Scenario scenario =
+                ScenarioFile.parse("f.yaml", GOOD.replace("expect:", "  - {fault: kill leader, for: 1s}\nexpect:"));
+        assertEquals(2, scenario.schedule().size());
         assertEquals(1, scenario.withTime(Duration.ofSeconds(3)).schedule().size());
         assertThrows(IllegalArgumentException.class, () -> scenario.withTime(Duration.ofSeconds(2)));
     }
@@ -266,22 +228,6 @@ final class ScenarioFileTest {
                 FileMistakeException.class, () -> ScenarioFile.parse("f.yaml", GOOD.replace("name: mine", "name: [")));
         assertTrue(String.valueOf(e.getMessage()).startsWith("f.yaml:"), e.getMessage());
         assertTrue(String.valueOf(e.getMessage()).contains("Invalid YAML: "), e.getMessage());
-    }
-
-    @Test
-    void everyBuiltInScenarioReadsAndSaysWhatItExpects() {
-        assertTrue(Catalogue.suite("quick").isPresent());
-        for (Scenario scenario : Catalogue.scenarios()) {
-            assertEquals(scenario.workload().modes(), scenario.expectations().keySet(), scenario.name());
-            assertEquals(scenario, ScenarioFile.parse("again", Catalogue.source(scenario.name())));
-        }
-    }
-
-    @Test
-    void everyBuiltInScenarioIsWrittenAsAFileThatReadsTheSame() {
-        for (Scenario scenario : Catalogue.scenarios()) {
-            assertEquals(scenario, ScenarioFile.parse("written", ScenarioYaml.text(scenario)), scenario.name());
-        }
     }
 
     @Test
@@ -309,8 +255,7 @@ final class ScenarioFileTest {
 
     @Test
     void aShorterTimeLeavesOutStepsOfAPlan() {
-        Scenario planned = Catalogue.scenario("kill-leader")
-                .orElseThrow()
+        Scenario planned = ScenarioFile.parse("f.yaml", GOOD)
                 .following("planned", Plan.parse(List.of("1s +2s kill leader", "9s +2s kill n1")));
         assertEquals(
                 List.of("1s +2s kill leader"),
@@ -348,46 +293,6 @@ final class ScenarioFileTest {
         return GOOD.replaceFirst(
                 "(?s)schedule:.*?expect",
                 "schedule:\n  - {faults: [kill n1, pause n2], " + keys + ", for: 5s}\nexpect");
-    }
-
-    /** The published schema and the reader know the same words. */
-    @Test
-    void schemaNamesWhatTheReaderReads() throws IOException {
-        JsonNode schema;
-        try (InputStream in = Catalogue.class.getResourceAsStream("/dev/minos/scenarios/scenario.schema.json")) {
-            schema = new ObjectMapper().readTree(in);
-        }
-        assertEquals(Set.copyOf(ScenarioReader.KEYS), names(schema.path("properties")));
-        assertEquals(Set.copyOf(ScheduleReader.STEP_KEYS), names(schema.at("/properties/schedule/items/properties")));
-        Set<String> workload = new HashSet<>(WorkloadKinds.COMMON_KEYS);
-        Set<String> kinds = new HashSet<>();
-        Set<String> expectations = new HashSet<>();
-        for (WorkloadKind kind : WorkloadKinds.load().usable()) {
-            workload.addAll(kind.settingKeys());
-            kinds.add(kind.word());
-        }
-        for (Expectation expectation : Expectation.values()) {
-            expectations.add(expectation.text());
-        }
-        assertEquals(workload, names(schema.at("/properties/workload/properties")));
-        assertEquals(kinds, words(schema.at("/properties/workload/properties/kind/examples")));
-        assertEquals(expectations, words(schema.at("/properties/expect/additionalProperties/examples")));
-        String mix = schema.at("/properties/workload/properties/clients/items/properties/mix/patternProperties")
-                .fieldNames()
-                .next();
-        for (String word : List.of(
-                "default-read", "write", "delete", "cas", "add", "remove", "hold", "overstay", "watch", "other")) {
-            assertTrue(word.matches(mix), word);
-        }
-        assertEquals(
-                Set.copyOf(WorkloadReader.GROUP_KEYS),
-                names(schema.at("/properties/workload/properties/clients/items/properties")));
-    }
-
-    private static Set<String> words(JsonNode array) {
-        Set<String> words = new HashSet<>();
-        array.forEach(word -> words.add(word.asText()));
-        return words;
     }
 
     @ParameterizedTest
@@ -446,18 +351,5 @@ final class ScenarioFileTest {
         assertEquals(
                 "f.yaml:17: The workload 'watch' is checked against a single log of changes, but 'groups' creates several.",
                 several.getMessage());
-    }
-
-    private static Set<String> names(JsonNode object) {
-        Set<String> names = new HashSet<>();
-        object.properties().forEach(property -> names.add(property.getKey()));
-        return names;
-    }
-
-    @Test
-    void consistentReadsMustBeLinearizableInTheWholeQuickSuite() {
-        for (Scenario scenario : Catalogue.suite("quick").orElseThrow().scenarios()) {
-            assertEquals(Expectation.LINEARIZABLE, scenario.expected("consistent"), scenario.name());
-        }
     }
 }

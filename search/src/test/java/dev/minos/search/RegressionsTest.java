@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.fault.Plan;
 import dev.minos.scenario.Scenario;
 import dev.minos.search.finding.SearchRecord;
+import dev.minos.search.generate.Choices;
 import dev.minos.search.generate.WorkloadSource;
+import dev.minos.search.generate.Workloads;
 import dev.minos.search.strategy.PlannedEpisode;
-import dev.minos.testbed.builtin.Catalogue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class RegressionsTest {
     @Test
     void aFindingIsRetriedOnlyByItsScenarioWithAllItsFaults() {
-        Scenario healthy = Catalogue.scenario("healthy").orElseThrow().withNodes(3);
+        Scenario healthy = Workloads.registers(3, 1_000, new Choices());
         Scenario own = healthy.following("finding", Plan.parse(List.of("0s +1s kill n1")));
         SearchedSystem system = SimulatedStore.LIGHT_RAFT.with(Map.of("read", own));
         WorkloadSource clients = (nodes, failover, choices) -> healthy.withNodes(nodes);

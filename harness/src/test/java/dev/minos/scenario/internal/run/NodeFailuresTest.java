@@ -8,13 +8,13 @@ import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.ProcessEvent.Kind;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemUnderTest;
-import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -63,7 +63,14 @@ final class NodeFailuresTest {
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
         RunOrigin origin = new RunOrigin(1, "soak", "run", false);
-        Scenario soak = Catalogue.scenario("soak").orElseThrow();
+        Scenario soak = ScenarioFile.parse("soak.yaml", """
+                name: soak
+                description: Runs until it is stopped.
+                workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+                endless: true
+                schedule: [{fault: kill one, for: 5s}, {wait: 10s}]
+                expect: {consistent: linearizable}
+                """);
         failures = new NodeFailures(
                 new RunFacts(soak, origin, directory, Instant.EPOCH, () -> nanos), system, state, node -> events);
     }

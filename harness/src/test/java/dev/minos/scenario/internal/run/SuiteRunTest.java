@@ -3,14 +3,13 @@ package dev.minos.scenario.internal.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Need;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.Suite;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.reuse.Systems;
-import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,14 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A suite in which something goes wrong never ends as if all had gone well. */
 final class SuiteRunTest {
-    private static final Suite QUICK = Catalogue.suite("quick").orElseThrow();
+    private static final Suite QUICK =
+            suite("pause leader", "kill leader", "partition halves", "isolate leader", "kill all");
 
     @TempDir
     private Path root = Path.of("");
@@ -67,23 +66,43 @@ final class SuiteRunTest {
     /** This test runs outside of the testbed's namespaces, where there are neither such disks nor such packets. */
     @Test
     void whatCannotBeInjectedHereIsSkippedAndUnknown() throws IOException, InterruptedException {
-        Suite disks = Catalogue.suite("machine").orElseThrow();
-        List<Scenario> wanting = disks.scenarios().stream()
-                .filter(scenario -> !Collections.disjoint(scenario.needs(), List.of(Need.DISK, Need.PACKETS)))
-                .toList();
-        assertEquals(7, wanting.size());
+        Suite wanting = suite(
+                "unsync-drop leader",
+                "unsync-drop all",
+                "slow-fsync all 200ms",
+                "torn-write leader raft/**",
+                "disk-full leader",
+                "disk-error leader fsync",
+                "lose all 5%");
         SuiteRun run = run(
-                new Suite("quick", "disks and packets", wanting),
+                wanting,
                 (scenario, directory) -> {
                     throw new IOException("not to be started");
                 },
                 new ArrayList<>());
         List<RunResult> results = run.run();
-        assertEquals(wanting.size(), results.size());
+        assertEquals(wanting.scenarios().size(), results.size());
         for (RunResult result : results) {
             assertEquals(Conclusion.UNKNOWN, result.conclusion());
             assertTrue(result.sentence().startsWith("Skipped"), result.sentence());
         }
+    }
+
+    /** One scenario for each fault. */
+    private static Suite suite(String... faults) {
+        List<Scenario> scenarios = new ArrayList<>();
+        for (String fault : faults) {
+            scenarios.add(ScenarioFile.parse("fault.yaml", """
+                    name: fault-%d
+                    description: One fault.
+                    nodes: 3
+                    workload: {keys: 1, clients: [{count: 3, mix: {write: 1, consistent-read: 1}}]}
+                    time: 2s
+                    schedule: [{fault: '%s', for: 1s}]
+                    expect: {consistent: linearizable}
+                    """.formatted(scenarios.size(), fault)));
+        }
+        return new Suite("quick", "Some faults.", scenarios);
     }
 
     private SuiteRun run(Systems systems, List<RunResult> told) throws IOException {

@@ -11,11 +11,11 @@ import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
+import dev.minos.search.BuiltIn;
 import dev.minos.search.generate.ClusterSettings.ClusterRequirements;
 import dev.minos.search.replication.Walk;
 import dev.minos.search.strategy.Chains;
 import dev.minos.search.strategy.ShortChain;
-import dev.minos.testbed.builtin.Catalogue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,7 +39,7 @@ final class GeneratorTest {
             @ForAll boolean hasLeader,
             @ForAll @IntRange(min = 400, max = 20_000) int failover) {
         Generator generator =
-                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
+                new Generator(Repertoire.complete(BuiltIn::scenario).forCluster(nodes, hasLeader), seed);
         Walk walk = new Walk();
         for (int number = 1; number <= 10; number++) {
             ClusterSettings cluster = generator.cluster(number);
@@ -67,7 +67,7 @@ final class GeneratorTest {
             @ForAll boolean hasLeader,
             @ForAll @IntRange(min = 100, max = 20_000) int election) {
         Generator generator =
-                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(nodes, hasLeader), seed);
+                new Generator(Repertoire.complete(BuiltIn::scenario).forCluster(nodes, hasLeader), seed);
         for (int number = 1; number <= 4; number++) {
             ClusterSettings cluster = generator.cluster(number, 0, profile(election, 1_000), ClusterRequirements.ANY);
             Scenario scenario = generator
@@ -102,7 +102,7 @@ final class GeneratorTest {
     @Test
     void faultsHitServicesAndOutlastALongFailover() {
         Generator generator =
-                new Generator(Repertoire.complete(Catalogue::scenario).forCluster(3, true), 1);
+                new Generator(Repertoire.complete(BuiltIn::scenario).forCluster(3, true), 1);
         Walk walk = new Walk();
         generator.facts().started(List.of("service.a", "service.b"));
         ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
@@ -127,7 +127,7 @@ final class GeneratorTest {
     @Test
     void chainsUseOnlyTheFamiliesThatAreAllowed() {
         Generator generator =
-                new Generator(Repertoire.complete(Catalogue::scenario).withFaults(FaultFamily.PAUSE.templates()), 1);
+                new Generator(Repertoire.complete(BuiltIn::scenario).withFaults(FaultFamily.PAUSE.templates()), 1);
         ClusterSettings plain = ClusterSettings.plain(generator.repertoire());
         for (int number = 1; number <= 20; number++) {
             assertEquals(
@@ -138,7 +138,7 @@ final class GeneratorTest {
 
     @Test
     void ourNodesGetNoSnapshotIntervalThatTheyRefuseHoweverFastTheyAre() {
-        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+        Generator generator = new Generator(Repertoire.complete(BuiltIn::scenario), 1);
         int shortest = Integer.MAX_VALUE;
         for (int number = 1; number <= 100; number++) {
             ClusterSettings cluster = generator.cluster(number, 75, profile(100, 100), ClusterRequirements.ANY);
@@ -150,7 +150,7 @@ final class GeneratorTest {
 
     @Test
     void filesAreDamagedOnlyOnRequestAndAtOneNodeOfACluster() {
-        Repertoire usual = Repertoire.complete(Catalogue::scenario);
+        Repertoire usual = Repertoire.complete(BuiltIn::scenario);
         assertTrue(Collections.disjoint(usual.faults(), FaultFamily.DAMAGE.templates()));
         Generator generator = new Generator(usual.withFaults(FaultFamily.allTemplates()), 1);
         Set<String> losing = Set.of("flip-bit", "truncate", "tear", "lose-file", "wipe");
@@ -171,7 +171,7 @@ final class GeneratorTest {
 
     @Test
     void aLongSearchReachesEveryFaultAndWorkload() {
-        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+        Generator generator = new Generator(Repertoire.complete(BuiltIn::scenario), 1);
         Walk walk = new Walk();
         Set<String> verbs = new HashSet<>();
         Set<Trigger.Event> events = EnumSet.noneOf(Trigger.Event.class);
@@ -207,7 +207,7 @@ final class GeneratorTest {
                         Trigger.Event.SNAPSHOT),
                 events);
         Set<String> ofMinosNodes =
-                new HashSet<>(WorkloadSource.builtIn(Catalogue::scenario).keySet());
+                new HashSet<>(WorkloadSource.builtIn(BuiltIn::scenario).keySet());
         ofMinosNodes.remove(WorkloadSource.LOG);
         assertEquals(ofMinosNodes, Set.copyOf(workloads.subList(0, 30)));
     }
@@ -227,9 +227,9 @@ final class GeneratorTest {
 
     @Test
     void whatAnEarlierSearchTriedComesLast() {
-        Generator generator = new Generator(Repertoire.complete(Catalogue::scenario), 1);
+        Generator generator = new Generator(Repertoire.complete(BuiltIn::scenario), 1);
         generator.discourage(List.of("workload registers"), 100);
-        ClusterSettings plain = ClusterSettings.plain(Repertoire.complete(Catalogue::scenario));
+        ClusterSettings plain = ClusterSettings.plain(Repertoire.complete(BuiltIn::scenario));
 
         for (int number = 1; number <= 40; number++) {
             String workload = generator

@@ -20,7 +20,6 @@ import dev.minos.search.generate.WorkloadSource;
 import dev.minos.search.strategy.Lag;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.search.sweep.Sweep;
-import dev.minos.testbed.builtin.Catalogue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,7 +82,7 @@ final class CoverageProperties {
         return new Scope(
                 store,
                 new Scope.Wish(
-                        Repertoire.complete(Catalogue::scenario).workloads(),
+                        Repertoire.complete(BuiltIn::scenario).workloads(),
                         Map.of(FaultFamily.DAMAGE, "", FaultFamily.STRICT_DISK, ""),
                         false,
                         Set.of()));

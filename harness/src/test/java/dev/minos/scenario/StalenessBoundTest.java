@@ -5,18 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.History;
-import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
 import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.system.ReadMode;
-import dev.minos.testbed.fit.Fitting;
-import dev.minos.testbed.minos.MinosFactory;
 import dev.minos.yaml.FileMistakeException;
 import java.time.Duration;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,19 +25,6 @@ final class StalenessBoundTest {
             time: 1s
             expect: {consistent: linearizable, default: any}
             """;
-
-    @Test
-    void theBoundOfARoleFollowsItsModeIntoTheRecordedFile() {
-        Scenario written = ScenarioFile.parse(
-                "s.yaml", (FILE + "max-staleness: {default: 2s}").replace("default", "leader-local"));
-        Scenario fitted = new Fitting(new MinosFactory()).of(written).scenario();
-
-        assertEquals(
-                Map.of("default", Duration.ofSeconds(2)),
-                ScenarioFile.parse("s.yaml", ScenarioYaml.text(fitted))
-                        .workload()
-                        .maxStaleness());
-    }
 
     @ParameterizedTest
     @CsvSource({

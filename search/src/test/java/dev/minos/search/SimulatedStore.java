@@ -5,7 +5,9 @@ import dev.minos.fault.Fault;
 import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.FaultKind;
+import dev.minos.fault.internal.language.Mechanism;
 import dev.minos.fault.internal.language.Target;
+import dev.minos.fault.internal.language.Targets;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
@@ -23,7 +25,6 @@ import dev.minos.system.ReadMode;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.Promises;
 import dev.minos.system.internal.spi.StoreTraits;
-import dev.minos.testbed.fit.FaultSupport;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -37,8 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Kinds of store on which every fault takes effect and every episode passes, in a time that follows from its plan. */
@@ -224,14 +223,25 @@ enum SimulatedStore implements SearchedSystem, Systems {
 
     @Override
     public @Nullable String obstacle(Fault fault) {
-        return FaultSupport.obstacle(
-                fault,
-                Stream.concat(capabilities().stream(), Stream.of(Capability.ofOperation("compact")))
-                        .collect(Collectors.toSet()));
+        if (!(fault instanceof AdminFault) && FaultKind.of(fault).mechanism().help() != Mechanism.Help.NONE) {
+            return "needs the store's help";
+        }
+        return Targets.dependOnALeader(fault) ? leaderObstacle() : null;
     }
 
     @Override
     public @Nullable String obstacle(Trigger trigger) {
-        return FaultSupport.obstacle(trigger, capabilities());
+        if (trigger.writes() > 0) {
+            return null;
+        }
+        return switch (trigger.event()) {
+            case ELECTION, NEW_LEADER, WRITE, COMMIT -> leaderObstacle();
+            case SNAPSHOT -> "needs a log that shows snapshots";
+            case RESTART, CATCH_UP, LOG, FILE, LEADER -> null;
+        };
+    }
+
+    private @Nullable String leaderObstacle() {
+        return capabilities().contains(Capability.LEADER) ? null : "needs a leader";
     }
 }

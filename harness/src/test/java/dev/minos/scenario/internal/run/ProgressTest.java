@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.scenario.Scenario;
+import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.run.RunDisplays.ProgressSources;
 import dev.minos.system.NodeStatus;
-import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,6 +19,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
+    private static final Scenario HEALTHY = ScenarioFile.parse("healthy.yaml", """
+            name: healthy
+            description: No faults.
+            workload: {keys: 1, clients: [{count: 1, mix: {write: 1, consistent-read: 1}}]}
+            time: 6s
+            expect: {consistent: linearizable}
+            """);
     private static final NodeStatus LEADER = new NodeStatus("n2", "leader", "n2", 7, 1, 1, true);
 
     private final StringWriter out = new StringWriter();
@@ -26,7 +34,7 @@ class ProgressTest {
 
     private Progress start(boolean terminal) {
         return Progress.start(
-                Catalogue.scenario("healthy").orElseThrow(),
+                HEALTHY,
                 state,
                 new ProgressSources(() -> Optional.of(LEADER), fault::get, () -> null),
                 new Progress.Display(new PrintWriter(out, true), terminal));
@@ -54,7 +62,7 @@ class ProgressTest {
     void noLeaderIsReportedOnlyAfterOneWasSeen() throws InterruptedException {
         AtomicReference<Optional<NodeStatus>> leader = new AtomicReference<>(Optional.empty());
         try (Progress progress = Progress.start(
-                Catalogue.scenario("healthy").orElseThrow(),
+                HEALTHY,
                 state,
                 new ProgressSources(leader::get, () -> null, () -> null),
                 new Progress.Display(new PrintWriter(out, true), true))) {

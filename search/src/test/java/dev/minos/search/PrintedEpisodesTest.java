@@ -15,7 +15,6 @@ import dev.minos.search.generate.FaultFamily;
 import dev.minos.search.generate.Repertoire;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.system.internal.spi.UnbreakableCluster;
-import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testing.TakesLong;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
@@ -88,7 +87,7 @@ final class PrintedEpisodesTest {
                 case ONE_NODE -> store.on(1);
             };
             Scope.Wish wish = new Scope.Wish(
-                    Repertoire.complete(Catalogue::scenario).workloads(),
+                    Repertoire.complete(BuiltIn::scenario).workloads(),
                     Map.of(FaultFamily.DAMAGE, ""),
                     variant == Variant.CRASH_POINTS,
                     Set.of());
