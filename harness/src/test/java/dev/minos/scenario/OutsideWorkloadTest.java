@@ -27,12 +27,10 @@ import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
-import dev.minos.system.internal.spi.Simulated;
+import dev.minos.testing.harness.FakeSystem;
 import dev.minos.yaml.FileMistakeException;
 import dev.minos.yaml.YamlMap;
 import java.io.IOException;
@@ -42,7 +40,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -205,30 +202,14 @@ public final class OutsideWorkloadTest {
         }
     }
 
-    private static final class Store extends InProcessSystem implements Simulated {
-        Store() {
-            super("store", 1);
-        }
-
-        @Override
-        public List<ReadMode> readModes() {
-            return List.of(new ReadMode("repeatable-read", Guarantee.SNAPSHOT_ISOLATION, ReadMode.Role.STRONGEST));
-        }
-
-        @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return request instanceof Swap
-                            ? Reply.data(Map.of("a", List.of(1, 2)), node)
-                            : Reply.unsupported(request);
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
+    private static FakeSystem store() {
+        return FakeSystem.replying(
+                        1,
+                        (node, request) -> request instanceof Swap
+                                ? Reply.data(Map.of("a", List.of(1, 2)), node)
+                                : Reply.unsupported(request))
+                .reading(List.of(
+                        new ReadMode("repeatable-read", Guarantee.SNAPSHOT_ISOLATION, ReadMode.Role.STRONGEST)));
     }
 
     @BeforeEach
@@ -370,7 +351,7 @@ public final class OutsideWorkloadTest {
 
     private RunResult run(String scenario) throws Exception {
         Progress.Display display = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> new Store(), display);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (any, run) -> store(), display);
         RunDirectory run = new RunDirectory(Files.createTempDirectory(directory, "run"));
         return new ScenarioRun(ScenarioFile.parse("f.yaml", scenario), setup, run).run();
     }

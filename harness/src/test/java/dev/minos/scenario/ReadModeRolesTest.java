@@ -17,12 +17,10 @@ import dev.minos.scenario.internal.result.Verdicts;
 import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.TrafficKinds;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
-import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.testing.harness.FakeSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,25 +67,9 @@ final class ReadModeRolesTest {
 
     @Test
     void replicasAreComparedThroughTheNodeLocalMode() throws Exception {
-        SystemUnderTest diverged = new InProcessSystem("diverged", 2) {
-            @Override
-            public List<ReadMode> readModes() {
-                return MODES;
-            }
-
-            @Override
-            public SystemClient client(String node, Duration timeout) {
-                return new SystemClient() {
-                    @Override
-                    public Reply execute(Request request) {
-                        return Reply.ok("consistent".equals(request.mode()) ? node : "same", -1, node);
-                    }
-
-                    @Override
-                    public void close() {}
-                };
-            }
-        };
+        SystemUnderTest diverged = FakeSystem.replying(
+                        2, (node, request) -> Reply.ok("consistent".equals(request.mode()) ? node : "same", -1, node))
+                .reading(MODES);
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
             WorkloadRun run =
                     new RunContext(SCENARIO.workload(), diverged, recorder, new RunState(), Set.of(), Duration.ZERO);

@@ -20,13 +20,11 @@ import dev.minos.scenario.internal.result.RunFiles;
 import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.scenario.internal.run.SuiteRun;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.UnexplainedResponses;
 import dev.minos.testing.TakesLong;
+import dev.minos.testing.harness.FakeSystem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -329,7 +327,7 @@ final class OneVerdictTest {
     }
 
     /** A map that misbehaves as its name says. */
-    private final class Store extends InProcessSystem implements Simulated {
+    private final class Store extends FakeSystem {
         private final Map<String, String> latest = new HashMap<>();
         private final Map<String, String> first = new HashMap<>();
         private final long startedNanos = System.nanoTime();
@@ -379,19 +377,7 @@ final class OneVerdictTest {
         }
 
         @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return serve(request, node);
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
-
-        private synchronized Reply serve(Request request, String node) {
+        protected synchronized Reply serve(String node, Request request) {
             requests++;
             isAtEnd |= request.key().startsWith("final-");
             if (requests == 100 && is("interrupted")) {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.fault.Fault;
-import dev.minos.fault.Need;
 import dev.minos.fault.PowerFault;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
@@ -16,10 +14,8 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.record.Recovery;
-import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.result.RunEvents;
-import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.shrink.CrashRecord;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.FinishedEpisode;
@@ -31,7 +27,6 @@ import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.search.strategy.SingleFaults;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
-import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.testing.harness.RunResultBuilder;
@@ -41,79 +36,40 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class EpisodesTest {
-    private static final Store THREE = new Store(List.of(3), Set.of(Capability.LEADER), List.of());
+    private static final SearchedSystem THREE = store(List.of(3), Set.of(Capability.LEADER), List.of());
 
-    /** Supports every fault, and is never started. */
-    private record Store(List<Integer> sizes, Set<Capability> capabilities, List<String> services)
-            implements SearchedSystem, Systems {
-        @Override
-        public StoreTraits traits() {
-            return TraitNames.parse(ReadMode.STANDARD, capabilities);
-        }
-
-        @Override
-        public Systems systems() {
-            return this;
-        }
-
-        @Override
-        public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
-            throw new IOException("no cluster");
-        }
-
-        @Override
-        public boolean carriesMessages() {
-            return false;
-        }
-
-        @Override
-        public Set<String> options() {
-            return Set.of();
-        }
-
-        @Override
-        public Optional<Duration> electionTimeout() {
-            return Optional.empty();
-        }
-
-        @Override
-        public Scenario read(Path file) throws IOException {
-            throw new IOException("no files");
-        }
-
-        @Override
-        public Scenario fitted(Scenario scenario) {
-            return scenario;
-        }
-
-        @Override
-        public @Nullable String obstacle(Set<Need> needs) {
-            return null;
-        }
-
-        @Override
-        public @Nullable String obstacle(Fault fault) {
-            return null;
-        }
-
-        @Override
-        public @Nullable String obstacle(Trigger trigger) {
-            return null;
-        }
+    /** Supports every fault, and has no options or operations. */
+    private static SearchedSystem store(List<Integer> sizes, Set<Capability> capabilities, List<String> services) {
+        StoreTraits traits = TraitNames.parse(ReadMode.STANDARD, capabilities);
+        Map<String, Object> results = new HashMap<>(Map.of(
+                "sizes",
+                sizes,
+                "services",
+                services,
+                "traits",
+                traits,
+                "options",
+                Set.of(),
+                "operations",
+                List.of(),
+                "electionTimeout",
+                Optional.empty()));
+        results.put("obstacle", null);
+        return SimulatedStore.LIGHT_RAFT.with(results);
     }
 
-    private static Scope scope(Store store, FaultFamily... without) {
+    private static Scope scope(SearchedSystem store, FaultFamily... without) {
         WorkloadSource registers = Objects.requireNonNull(
                 WorkloadSource.builtIn(name -> Optional.empty()).get(WorkloadSource.REGISTERS));
         return new Scope(
@@ -279,11 +235,11 @@ final class EpisodesTest {
     void aFailoverIsDemandedOnlyWhereOneCanBeCausedAndSeen() {
         Set<Capability> leader = THREE.capabilities();
         assertTrue(scope(THREE).needsFailover());
-        assertTrue(scope(new Store(List.of(2), leader, List.of("service.etcd"))).needsFailover());
+        assertTrue(scope(store(List.of(2), leader, List.of("service.etcd"))).needsFailover());
 
-        assertFalse(scope(new Store(List.of(2), leader, List.of())).needsFailover());
-        assertFalse(scope(new Store(List.of(3), Set.of(), List.of())).needsFailover());
-        assertFalse(scope(new Store(List.of(3), Set.of(Capability.LEADER, Capability.NO_FAILOVER), List.of()))
+        assertFalse(scope(store(List.of(2), leader, List.of())).needsFailover());
+        assertFalse(scope(store(List.of(3), Set.of(), List.of())).needsFailover());
+        assertFalse(scope(store(List.of(3), Set.of(Capability.LEADER, Capability.NO_FAILOVER), List.of()))
                 .needsFailover());
         assertFalse(scope(THREE, FaultFamily.PARTITION, FaultFamily.KILL, FaultFamily.PAUSE)
                 .needsFailover());

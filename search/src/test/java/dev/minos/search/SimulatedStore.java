@@ -28,6 +28,8 @@ import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -78,7 +80,16 @@ enum SimulatedStore implements SearchedSystem, Systems {
                 new Class<?>[] {SearchedSystem.class},
                 (proxy, method, arguments) -> results.containsKey(method.getName())
                         ? results.get(method.getName())
-                        : method.invoke(this, arguments));
+                        : invoke(proxy, method, arguments));
+    }
+
+    /** A default method that this store does not override follows the results of the proxy. */
+    private Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        return SimulatedStore.class
+                        .getMethod(method.getName(), method.getParameterTypes())
+                        .isDefault()
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : method.invoke(this, arguments);
     }
 
     StoreProfile.Start start() {

@@ -2,16 +2,14 @@ package dev.minos.testbed.log;
 
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Logs;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.WriteModes;
 import dev.minos.testing.Await;
+import dev.minos.testing.harness.FakeSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs in memory, with one bug. The final reads begin when Minos asks whether the cluster is ready. */
-final class FakeBroker extends InProcessSystem implements Simulated, WriteModes, BoundedLag {
+final class FakeBroker extends FakeSystem implements WriteModes, BoundedLag {
     enum Bug {
         NONE,
         /** Indeterminate sends, of which some take effect, and polls that fail or lag. */
@@ -107,26 +105,18 @@ final class FakeBroker extends InProcessSystem implements Simulated, WriteModes,
     }
 
     @Override
-    public SystemClient client(String node, Duration timeout) {
-        return new SystemClient() {
-            @Override
-            public Reply execute(Request request) {
-                Reply reply = serve(node, request);
-                if (request instanceof Logs.Send send && send.writeMode() != null) {
-                    modesSeen.add(send.writeMode());
-                } else {
-                    // The run must not end before it has tested every write mode.
-                    Await.until("a send in each write mode", () -> modesSeen.size() == 2);
-                }
-                return reply;
-            }
-
-            @Override
-            public void close() {}
-        };
+    protected Reply serve(String node, Request request) {
+        Reply reply = reply(node, request);
+        if (request instanceof Logs.Send send && send.writeMode() != null) {
+            modesSeen.add(send.writeMode());
+        } else {
+            // The run must not end before it has tested every write mode.
+            Await.until("a send in each write mode", () -> modesSeen.size() == 2);
+        }
+        return reply;
     }
 
-    private synchronized Reply serve(String node, Request request) {
+    private synchronized Reply reply(String node, Request request) {
         requests++;
         List<List<Long>> log = logs.computeIfAbsent(request.key(), key -> new ArrayList<>());
         if (request instanceof Logs.Send send) {

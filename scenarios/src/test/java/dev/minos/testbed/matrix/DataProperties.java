@@ -17,17 +17,15 @@ import dev.minos.scenario.internal.workload.WorkloadKinds;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.testbed.fit.Fitting;
 import dev.minos.testbed.matrix.Versions.Version;
+import dev.minos.testing.harness.FakeSystem;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
 import java.time.Duration;
@@ -166,7 +164,7 @@ final class DataProperties {
         return new Cell(kind, Guarantee.LINEARIZABLE, Misbehaviour.NONE, Cell.Extent.ALL, Cell.Extent.ALL).scenario();
     }
 
-    private static final class Store extends InProcessSystem implements Simulated, BoundedLag {
+    private static final class Store extends FakeSystem implements BoundedLag {
         private static final int LEAST_REQUESTS = 150;
 
         private final Versions data = new Versions();
@@ -195,7 +193,8 @@ final class DataProperties {
                     : value;
         }
 
-        private synchronized Reply serve(Request request) {
+        @Override
+        protected synchronized Reply serve(String node, Request request) {
             requests++;
             if (request instanceof Request.Page
                     && request.key().isEmpty()
@@ -244,19 +243,6 @@ final class DataProperties {
         @Override
         public synchronized boolean needsTraffic() {
             return requests < LEAST_REQUESTS;
-        }
-
-        @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return serve(request);
-                }
-
-                @Override
-                public void close() {}
-            };
         }
 
         @Override

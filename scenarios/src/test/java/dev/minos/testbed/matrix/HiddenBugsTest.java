@@ -15,14 +15,12 @@ import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.testbed.builtin.Catalogue;
 import dev.minos.testbed.fit.Fitting;
+import dev.minos.testing.harness.FakeSystem;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -143,30 +141,18 @@ final class HiddenBugsTest {
         assertTrue(out.toString().contains(words), out::toString);
     }
 
-    private static final class Store extends InProcessSystem implements Simulated, BoundedLag {
+    private static final class Store extends FakeSystem implements BoundedLag {
         private final BiFunction<String, Request, Reply> server;
 
         Store(BiFunction<String, Request, Reply> server) {
             super("hidden", 3);
             this.server = server;
+            declaring(Set.of(Capability.CAS));
         }
 
         @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return server.apply(node, request);
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
-
-        @Override
-        public Set<Capability> capabilities() {
-            return Set.of(Capability.CAS);
+        protected Reply serve(String node, Request request) {
+            return server.apply(node, request);
         }
 
         @Override

@@ -8,16 +8,14 @@ import dev.minos.scenario.WorkloadKind;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Promises;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.system.internal.spi.UnbreakableCluster;
+import dev.minos.testing.harness.FakeSystem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -26,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A primary with a standby that got only the first few changes. Any fault makes the standby take over. */
-final class LossyStore extends InProcessSystem implements Simulated, BoundedLag {
+final class LossyStore extends FakeSystem implements BoundedLag {
     private final Set<Capability> capabilities = new HashSet<>(Set.of(Capability.CAS));
     private final Thread setUp = Thread.currentThread();
     private final Versions standby = new Versions();
@@ -52,7 +50,8 @@ final class LossyStore extends InProcessSystem implements Simulated, BoundedLag 
         return invents;
     }
 
-    private synchronized Reply serve(Request request) {
+    @Override
+    protected synchronized Reply serve(String node, Request request) {
         if (primary.equals(standby)) {
             if (invents && request instanceof Request.Read) {
                 invents = false;
@@ -85,19 +84,6 @@ final class LossyStore extends InProcessSystem implements Simulated, BoundedLag 
                 Told next = after(prefix, index);
                 index = next.version();
                 return next;
-            }
-
-            @Override
-            public void close() {}
-        };
-    }
-
-    @Override
-    public SystemClient client(String node, Duration timeout) {
-        return new SystemClient() {
-            @Override
-            public Reply execute(Request request) {
-                return serve(request);
             }
 
             @Override

@@ -4,15 +4,13 @@ import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
 import dev.minos.system.EventStream;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.testbed.matrix.Versions.Version;
+import dev.minos.testing.harness.FakeSystem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,7 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Three nodes that misbehave as their cell says. The first of the final writes tells them that the clients have stopped. */
-final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag {
+final class MatrixStore extends FakeSystem implements BoundedLag {
     static final String MAIN = "consistent";
     private static final String REPLICA = "stale";
     /** So many changes are served correctly first. */
@@ -83,7 +81,8 @@ final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag
                 : !couldBeSeen();
     }
 
-    private synchronized Reply serve(String node, Request request) {
+    @Override
+    protected synchronized Reply serve(String node, Request request) {
         requests.merge(Thread.currentThread(), 1, Integer::sum);
         if (cell.kind().needs().contains(Capability.TRANSACTIONS) && !(request instanceof Transaction)) {
             isQuiet = true;
@@ -248,19 +247,6 @@ final class MatrixStore extends InProcessSystem implements Simulated, BoundedLag
                 }
                 index = next.version();
                 return next;
-            }
-
-            @Override
-            public void close() {}
-        };
-    }
-
-    @Override
-    public SystemClient client(String node, Duration timeout) {
-        return new SystemClient() {
-            @Override
-            public Reply execute(Request request) {
-                return serve(node, request);
             }
 
             @Override

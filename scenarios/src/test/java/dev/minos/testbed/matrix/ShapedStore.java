@@ -6,17 +6,15 @@ import dev.minos.fault.Evidence;
 import dev.minos.fault.Fault;
 import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
 import dev.minos.system.internal.spi.Promises;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.system.internal.spi.UnbreakableCluster;
 import dev.minos.testing.Await;
+import dev.minos.testing.harness.FakeSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Three nodes that report no leader. Any fault takes the first one away. */
-final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag {
+final class ShapedStore extends FakeSystem implements BoundedLag {
     private static final String FIRST = "n1";
     private static final Duration FAILOVER = Duration.ofMillis(500);
     private static final Duration OUTAGE = Duration.ofMillis(2500);
@@ -66,7 +64,7 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
         return isReplaced && usual.equals(FIRST) ? "n2" : usual;
     }
 
-    private synchronized Reply serve(String node, Request request) {
+    private synchronized Reply reply(String node, Request request) {
         if (isAway && shape.failsOver() && hasRefusedAKeyFor(FAILOVER)) {
             values.keySet()
                     .removeIf(key -> shape == Shape.SHARDS_WITH_EMPTY_REPLICAS
@@ -112,8 +110,9 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
         startedNanos = System.nanoTime();
     }
 
-    private synchronized Reply serveAndTime(String node, Request request) {
-        Reply reply = serve(node, request);
+    @Override
+    protected synchronized Reply serve(String node, Request request) {
+        Reply reply = reply(node, request);
         long now = System.nanoTime();
         long since = Math.min(
                 servedNanos.getOrDefault(request.f(), startedNanos), refusedNanos.getOrDefault(request.key(), now));
@@ -136,19 +135,6 @@ final class ShapedStore extends InProcessSystem implements Simulated, BoundedLag
      */
     synchronized Duration longestOutage() {
         return Duration.ofNanos(longestOutageNanos);
-    }
-
-    @Override
-    public SystemClient client(String node, Duration timeout) {
-        return new SystemClient() {
-            @Override
-            public Reply execute(Request request) {
-                return serveAndTime(node, request);
-            }
-
-            @Override
-            public void close() {}
-        };
     }
 
     /** So that nobody looks for its processes. */

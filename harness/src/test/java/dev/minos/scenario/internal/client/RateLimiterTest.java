@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Recorder;
 import dev.minos.scenario.ClientGroup;
-import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.finals.RunContext;
@@ -14,6 +13,7 @@ import dev.minos.scenario.internal.verdict.RunPolicy;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.testing.harness.FakeSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +58,7 @@ final class RateLimiterTest {
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), clock)) {
             ClientContext context = new RunContext(
                     workload,
-                    new FakeSystem(request -> ok, request -> ok),
+                    FakeSystem.replying(3, (node, request) -> ok),
                     recorder,
                     new RunState(),
                     Set.of(),

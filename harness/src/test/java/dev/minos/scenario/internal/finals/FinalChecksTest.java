@@ -20,13 +20,11 @@ import dev.minos.scenario.internal.verdict.MachineLoad;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Notes;
 import dev.minos.scenario.internal.verdict.RunPolicy;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.Sends;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.testing.Await;
+import dev.minos.testing.harness.FakeSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +72,7 @@ final class FinalChecksTest {
     private List<String> untested = List.of();
 
     /** Serves no read. */
-    private final class Store extends InProcessSystem implements SystemClient, Simulated {
+    private final class Store extends FakeSystem {
         Store() {
             super("wedged", nodes);
         }
@@ -96,12 +94,7 @@ final class FinalChecksTest {
         }
 
         @Override
-        public SystemClient client(String node, Duration timeout) {
-            return this;
-        }
-
-        @Override
-        public Reply execute(Request request) {
+        protected Reply serve(String node, Request request) {
             staleReads.addAndGet("stale".equals(request.mode()) ? 1 : 0);
             if (request.key().startsWith("final-") && request.changes()) {
                 return finalWrite.get();
@@ -111,9 +104,6 @@ final class FinalChecksTest {
             }
             return takesWrites && request.changes() ? Reply.ok(null, -1, null) : Reply.fail("wedged", null);
         }
-
-        @Override
-        public void close() {}
     }
 
     @Test

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Recorder;
 import dev.minos.scenario.ClientGroup;
-import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
@@ -21,6 +20,7 @@ import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.testing.harness.FakeSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -264,7 +264,12 @@ final class ReadBackTest {
         try (Recorder recorder =
                 Recorder.create(directory.resolve(clock.incrementAndGet() + ".jsonl"), clock::incrementAndGet)) {
             ClientContext context = new RunContext(
-                    workload, new FakeSystem(firstTwo, third), recorder, new RunState(), Set.of(), settleWithin);
+                    workload,
+                    FakeSystem.replying(3, (node, request) -> (node.equals("n3") ? third : firstTwo).apply(request)),
+                    recorder,
+                    new RunState(),
+                    Set.of(),
+                    settleWithin);
             ClientLog log = context.log(0);
             writes.forEach((write, reply) -> log.record(write, "n1", () -> reply));
             return new ReadBack(context, RegisterState.of(recorder.snapshot()), scope, context.closingLog())

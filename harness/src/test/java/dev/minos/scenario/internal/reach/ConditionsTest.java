@@ -16,12 +16,10 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioYaml;
 import dev.minos.scenario.internal.workload.RegisterWorkload;
 import dev.minos.system.Capability;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.NodeStatus;
 import dev.minos.system.Reply;
-import dev.minos.system.SystemClient;
+import dev.minos.testing.harness.FakeSystem;
 import dev.minos.yaml.FileMistakeException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -52,18 +50,8 @@ final class ConditionsTest {
         return new Conditions(scenario, store(capabilities), situations, () -> false);
     }
 
-    private static InProcessSystem store(Capability... capabilities) {
-        return new InProcessSystem("store", 3) {
-            @Override
-            public SystemClient client(String node, Duration timeout) {
-                throw new UnsupportedOperationException();
-            }
-
-            @Override
-            public Set<Capability> capabilities() {
-                return Set.of(capabilities);
-            }
-        };
+    private static FakeSystem store(Capability... capabilities) {
+        return FakeSystem.withoutClients(3).declaring(Set.of(capabilities));
     }
 
     private void follows(String node, String leader) {

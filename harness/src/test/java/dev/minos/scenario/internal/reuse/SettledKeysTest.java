@@ -13,13 +13,12 @@ import dev.minos.scenario.internal.data.PaddedValues;
 import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.ValueSize;
 import dev.minos.system.internal.spi.WriteModes;
+import dev.minos.testing.harness.FakeSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class SettledKeysTest {
     private int episodes;
     private ValueSize size = ValueSize.NONE;
 
-    private final class Store extends InProcessSystem implements SystemClient {
+    private final class Store extends FakeSystem {
         Store() {
             super("map", 1);
         }
@@ -67,12 +66,7 @@ final class SettledKeysTest {
         }
 
         @Override
-        public SystemClient client(String node, Duration timeout) {
-            return this;
-        }
-
-        @Override
-        public Reply execute(Request request) {
+        protected Reply serve(String node, Request request) {
             if (request.changes()) {
                 return size.padded("k0", "late").equals(request.argument())
                         ? Reply.info("timeout", null)
@@ -84,9 +78,6 @@ final class SettledKeysTest {
             boolean isBehind = laggingMode.equals(request.mode()) && lag-- > 0;
             return Reply.ok(isBehind ? behind : data.get(request.key()), -1, null);
         }
-
-        @Override
-        public void close() {}
     }
 
     @Test
@@ -202,7 +193,8 @@ final class SettledKeysTest {
         Store store = new Store();
         ChangedKeys changed = new ChangedKeys();
         for (Request request : requests) {
-            PaddedValues.of(changed.following(store, size), size).execute(request);
+            PaddedValues.of(changed.following(store.client("n1", Duration.ZERO), size), size)
+                        .execute(request);
         }
         try (Recorder recorder = Recorder.create(directory.resolve(episodes + ".jsonl"), System::nanoTime)) {
             ClientContext run = new RunContext(

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.record.Clause;
@@ -16,6 +15,7 @@ import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.testing.harness.FakeSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,12 +51,12 @@ final class SharedClusterTest {
     private final SharedCluster cluster = new SharedCluster((scenario, directory) -> {
         Files.writeString(directory.system(), "name: fake");
         Files.createDirectories(directory.nodes().resolve("n1/data"));
-        return new FakeSystem(this::record, this::record);
+        return FakeSystem.replying(3, this::record);
     });
 
     private record Swap(String key, String f) implements Request {}
 
-    private Reply record(Request request) {
+    private Reply record(String node, Request request) {
         requests.add(request);
         return Reply.ok(null, 1, "n1");
     }
@@ -91,7 +91,7 @@ final class SharedClusterTest {
         List<Clause> failures = new ArrayList<>();
         final class Reporting extends ForwardingSystem implements FailureSource {
             Reporting() {
-                super(new FakeSystem(SharedClusterTest.this::record, SharedClusterTest.this::record));
+                super(FakeSystem.replying(3, SharedClusterTest.this::record));
             }
 
             @Override

@@ -3,11 +3,11 @@ package dev.minos.scenario.internal.reuse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.system.Capability;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.testing.harness.FakeSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,26 +19,11 @@ final class SpreadKeysTest {
     @Test
     void tenRegistersReachEveryQuarterOfTheAlphabetAndOtherKeysStay() {
         List<String> stored = new ArrayList<>();
-        SystemUnderTest store = new InProcessSystem("store", 1) {
-            @Override
-            public Set<Capability> capabilities() {
-                return Set.of(Capability.SHARDED);
-            }
-
-            @Override
-            public SystemClient client(String node, Duration timeout) {
-                return new SystemClient() {
-                    @Override
-                    public Reply execute(Request request) {
-                        stored.add(request.key());
-                        return Reply.ok(null, -1, node);
-                    }
-
-                    @Override
-                    public void close() {}
-                };
-            }
-        };
+        SystemUnderTest store = FakeSystem.replying(1, (node, request) -> {
+                    stored.add(request.key());
+                    return Reply.ok(null, -1, node);
+                })
+                .declaring(Set.of(Capability.SHARDED));
         try (SystemClient client =
                 new KeySpace(2, false).of(SpreadKeys.of(store).client("n1", Duration.ZERO))) {
             client.execute(new Request.Delete("set/1"));

@@ -8,14 +8,12 @@ import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Outcome;
 import dev.minos.system.Capability;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.Simulated;
 import dev.minos.system.internal.spi.WriteModes;
+import dev.minos.testing.harness.FakeSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A store that misbehaves on command, and knows from its own journal whether a client could see that. Each node has a copy
  * of the data for each read mode. It counts writes, not time, so a slow machine changes little. Safe for many threads.
  */
-final class MisbehavingStore extends InProcessSystem implements Simulated, BoundedLag, WriteModes {
+final class MisbehavingStore extends FakeSystem implements BoundedLag, WriteModes {
     static final String STRONGEST = "consistent";
     static final String LINEARIZABLE_REPLICA = "synchronous";
     /** The store has misbehaved once it has acknowledged so many writes. */
@@ -98,7 +96,8 @@ final class MisbehavingStore extends InProcessSystem implements Simulated, Bound
         journal.clear();
     }
 
-    private synchronized Reply serve(String node, Request request) {
+    @Override
+    protected synchronized Reply serve(String node, Request request) {
         if (request instanceof WriteModes.Write write) {
             store(write.key(), write.value());
             remembered.put(write.key(), "unread");
@@ -316,19 +315,6 @@ final class MisbehavingStore extends InProcessSystem implements Simulated, Bound
 
     private static Reply ok(@Nullable String value) {
         return Reply.ok(value, -1, null);
-    }
-
-    @Override
-    public SystemClient client(String node, Duration timeout) {
-        return new SystemClient() {
-            @Override
-            public Reply execute(Request request) {
-                return serve(node, request);
-            }
-
-            @Override
-            public void close() {}
-        };
     }
 
     @Override

@@ -15,8 +15,8 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.system.LogRules;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.testing.harness.MapStore;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,19 +49,23 @@ final class NodeFailuresTest {
     void start(@TempDir Path home) throws IOException {
         RunDirectory directory = new RunDirectory(home);
         Path copy = Files.createDirectories(directory.nodes().resolve("n1")).resolve("node.log");
-        system = (SystemUnderTest) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {SystemUnderTest.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "nodes" -> List.of("n1");
-                    case "logRules" -> RULES;
-                    case "crashes" -> List.copyOf(exits);
-                    case "fetchLogs" -> {
-                        nanos += fetching.toNanos();
-                        yield Files.write(copy, log);
-                    }
-                    default -> throw new UnsupportedOperationException(method.getName());
-                });
+        system = new MapStore(1) {
+            @Override
+            public LogRules logRules() {
+                return RULES;
+            }
+
+            @Override
+            public List<NodeProcess.Exit> crashes() {
+                return List.copyOf(exits);
+            }
+
+            @Override
+            public void fetchLogs() throws IOException {
+                nanos += fetching.toNanos();
+                Files.write(copy, log);
+            }
+        };
         RunOrigin origin = new RunOrigin(1, "soak", "run", false);
         Scenario soak = ScenarioFile.parse("soak.yaml", """
                 name: soak

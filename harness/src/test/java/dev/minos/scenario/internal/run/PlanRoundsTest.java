@@ -16,20 +16,16 @@ import dev.minos.scenario.internal.record.Reached;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.shrink.Replay;
 import dev.minos.scenario.internal.verdict.Note.Effect;
-import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.testing.TakesLong;
+import dev.minos.testing.harness.MapStore;
 import dev.minos.yaml.FileMistakeException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,19 +57,15 @@ final class PlanRoundsTest {
         CRASH
     }
 
-    private static final class Store extends InProcessSystem {
-        private final Map<String, String> data = new HashMap<>();
+    private static final class Store extends MapStore {
         private Flaw flaw;
         private volatile boolean hasCrashed;
 
         Store(Flaw flaw) {
-            super("map", 1);
+            super(1);
+            declaring(Set.of())
+                    .reading(List.of(new ReadMode("consistent", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST)));
             this.flaw = flaw;
-        }
-
-        @Override
-        public Set<Capability> capabilities() {
-            return Set.of();
         }
 
         @Override
@@ -82,34 +74,16 @@ final class PlanRoundsTest {
         }
 
         @Override
-        public List<ReadMode> readModes() {
-            return List.of(new ReadMode("consistent", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST));
-        }
-
-        @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return serve(request);
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
-
-        private synchronized Reply serve(Request request) {
+        protected synchronized Reply serve(String node, Request request) {
             hasCrashed |= flaw == Flaw.CRASH;
             // The final checks begin with writes of these keys.
             flaw = request.key().contains("final-") ? Flaw.NONE : flaw;
-            if (request instanceof Request.Write write) {
-                if (flaw == Flaw.NO_WRITES) {
-                    return Reply.fail("read-only", null);
-                }
-                data.put(request.key(), write.value());
+            if (flaw == Flaw.NO_WRITES && request.changes()) {
+                return Reply.fail("read-only", null);
             }
-            return Reply.ok(flaw == Flaw.WRONG_READS ? "garbage" : data.get(request.key()), -1, null);
+            return flaw == Flaw.WRONG_READS && !request.changes()
+                    ? Reply.ok("garbage", -1, null)
+                    : super.serve(node, request);
         }
     }
 

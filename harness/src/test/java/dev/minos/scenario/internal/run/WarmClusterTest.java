@@ -11,11 +11,9 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.Systems;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
-import dev.minos.system.internal.spi.Simulated;
+import dev.minos.testing.harness.MapStore;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -23,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +30,14 @@ final class WarmClusterTest {
     @TempDir
     private Path root = Path.of("");
 
-    private final Map<String, String> data = new ConcurrentHashMap<>();
+    private final Store store = new Store();
+    private final Map<String, String> data = store.data();
     /** Counts the writes of the current episode. */
     private final AtomicInteger writes = new AtomicInteger();
 
-    private final class Store extends InProcessSystem implements Simulated, SystemClient {
+    private final class Store extends MapStore {
         Store() {
-            super("map", 3);
+            super(3);
         }
 
         @Override
@@ -48,24 +46,10 @@ final class WarmClusterTest {
         }
 
         @Override
-        public SystemClient client(String node, Duration timeout) {
-            return this;
+        protected synchronized Reply serve(String node, Request request) {
+            writes.addAndGet(request.changes() ? 1 : 0);
+            return super.serve(node, request);
         }
-
-        @Override
-        public Reply execute(Request request) {
-            if (request instanceof Request.Write write) {
-                writes.incrementAndGet();
-                data.put(write.key(), write.value());
-                return Reply.ok(null, -1, null);
-            }
-            return request instanceof Request.Read
-                    ? Reply.ok(data.get(request.key()), -1, null)
-                    : Reply.unsupported(request);
-        }
-
-        @Override
-        public void close() {}
     }
 
     @Test
@@ -122,7 +106,7 @@ final class WarmClusterTest {
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
         Systems stores = (scenario, directory) -> {
             data.clear();
-            return new Store();
+            return store;
         };
         return new WarmCluster(new ScenarioRun.Setup(1, null, "test", stores, silent), root);
     }

@@ -5,64 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
-import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
-import dev.minos.system.Reply;
-import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
+import dev.minos.testing.harness.MapStore;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ReproducerTest {
-    private static final class Store extends InProcessSystem {
-        private final Map<String, String> data = new HashMap<>();
-
-        Store() {
-            super("map", 1);
-        }
-
-        @Override
-        public Set<Capability> capabilities() {
-            return Set.of();
-        }
-
-        @Override
-        public List<ReadMode> readModes() {
-            return List.of(new ReadMode("consistent", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST));
-        }
-
-        @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return serve(request);
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
-
-        private synchronized Reply serve(Request request) {
-            if (request instanceof Request.Write write) {
-                data.put(request.key(), write.value());
-            }
-            return Reply.ok(data.get(request.key()), -1, null);
-        }
-    }
-
     @Test
     void overtimeLastsUntilOneReplayHasShownTheFailure(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("short.yaml"), """
@@ -76,7 +32,14 @@ final class ReproducerTest {
                 expect: {consistent: linearizable}
                 """);
         Progress.Display silent = new Progress.Display(new PrintWriter(Writer.nullWriter()), false);
-        ScenarioRun.Setup setup = new ScenarioRun.Setup(1, null, "test", (scenario, run) -> new Store(), silent);
+        ScenarioRun.Setup setup = new ScenarioRun.Setup(
+                1,
+                null,
+                "test",
+                (scenario, run) -> new MapStore(1)
+                        .declaring(Set.of())
+                        .reading(List.of(new ReadMode("consistent", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST))),
+                silent);
         Reproducer reproducer = new Reproducer(
                 FaultsOnly.of(ScenarioFile.read(file), 1),
                 new Sought(Set.of(), false, null, run -> run.operations() > 0),

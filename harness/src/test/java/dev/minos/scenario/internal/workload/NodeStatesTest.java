@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Recorder;
 import dev.minos.scenario.ClientGroup;
-import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Workload;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.system.Reply;
+import dev.minos.testing.harness.FakeSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,9 +32,9 @@ final class NodeStatesTest {
     }
 
     private String difference(List<Reply.Item> third) throws Exception {
-        FakeSystem system = new FakeSystem(
-                scan -> Reply.page(new Reply.Page(List.of(ITEM), false), 1, null),
-                scan -> Reply.page(new Reply.Page(third, false), 1, null));
+        FakeSystem system = FakeSystem.replying(
+                3,
+                (node, scan) -> Reply.page(new Reply.Page(node.equals("n3") ? third : List.of(ITEM), false), 1, null));
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
             ClientGroup group = new ClientGroup(1, 0, java.util.Map.of(new OperationKind("write", null), 1));
             Workload workload = new Workload(RegisterWorkload.KIND, 1, Duration.ofSeconds(1), List.of(group));

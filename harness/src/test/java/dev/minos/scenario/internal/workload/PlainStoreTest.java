@@ -15,13 +15,11 @@ import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
 import dev.minos.system.Capability;
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.Simulated;
+import dev.minos.testing.harness.MapStore;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -30,7 +28,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +45,15 @@ final class PlainStoreTest {
      * Its time is the number of writes. Of every 20, one is applied without a response, one is dropped without a
      * response, and one is applied seven writes later. A faulty store also acknowledges one that it drops.
      */
-    private static final class Store extends InProcessSystem implements Simulated, BoundedLag {
-        private final Set<Capability> capabilities;
+    private static final class Store extends MapStore implements BoundedLag {
         private final boolean isFaulty;
-        private final TreeMap<String, String> data = new TreeMap<>();
         private @Nullable Request delayed;
         private int writes;
 
         Store(Set<Capability> capabilities, boolean isFaulty) {
-            super("plain", 1);
-            this.capabilities = capabilities;
+            super(1);
+            declaring(capabilities)
+                    .reading(List.of(new ReadMode("strong", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST)));
             this.isFaulty = isFaulty;
         }
 
@@ -68,29 +64,7 @@ final class PlainStoreTest {
         }
 
         @Override
-        public Set<Capability> capabilities() {
-            return capabilities;
-        }
-
-        @Override
-        public List<ReadMode> readModes() {
-            return List.of(new ReadMode("strong", Guarantee.LINEARIZABLE, ReadMode.Role.STRONGEST));
-        }
-
-        @Override
-        public SystemClient client(String node, Duration timeout) {
-            return new SystemClient() {
-                @Override
-                public Reply execute(Request request) {
-                    return serve(request);
-                }
-
-                @Override
-                public void close() {}
-            };
-        }
-
-        private synchronized Reply serve(Request request) {
+        protected synchronized Reply serve(String node, Request request) {
             if (!request.changes() || request.key().startsWith("final-")) {
                 return apply(request);
             }
@@ -110,26 +84,16 @@ final class PlainStoreTest {
         }
 
         private Reply apply(Request request) {
-            String key = request.key();
-            if (request instanceof Request.Read) {
-                return Reply.ok(data.get(key), -1, null);
-            } else if (request instanceof Request.Page) {
-                List<Reply.Item> items = data.subMap(key, key + "~").entrySet().stream()
-                        .map(entry -> new Reply.Item(entry.getKey(), entry.getValue(), -1))
-                        .toList();
-                return Reply.page(new Reply.Page(items, false), -1, null);
-            } else if (request instanceof Request.Write write) {
-                data.put(key, write.value());
-            } else if (request instanceof Request.Delete) {
-                data.remove(key);
-            } else if (request instanceof Request.Cas cas && cas.expected() != null) {
-                if (!data.replace(key, cas.expected(), cas.value())) {
-                    return Reply.mismatch(null, -1, null);
-                }
-            } else {
+            boolean isPlain = request instanceof Request.Cas cas
+                    ? cas.expected() != null
+                    : request instanceof Request.Read
+                            || request instanceof Request.Page
+                            || request instanceof Request.Write
+                            || request instanceof Request.Delete;
+            if (!isPlain) {
                 throw new IllegalArgumentException("a plain store has no " + request);
             }
-            return Reply.ok(null, -1, null);
+            return super.serve("n1", request);
         }
     }
 

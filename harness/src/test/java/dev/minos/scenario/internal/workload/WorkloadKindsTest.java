@@ -19,9 +19,6 @@ import dev.minos.history.ReadOptions;
 import dev.minos.history.Recorder;
 import dev.minos.scenario.CheckContext;
 import dev.minos.scenario.ClientGroup;
-import dev.minos.scenario.FakeStore;
-import dev.minos.scenario.FakeStore.Bug;
-import dev.minos.scenario.FakeSystem;
 import dev.minos.scenario.LostWrites;
 import dev.minos.scenario.OperationKind;
 import dev.minos.scenario.Operations;
@@ -36,6 +33,7 @@ import dev.minos.scenario.internal.finals.RunContext;
 import dev.minos.scenario.internal.promise.WatchPromise;
 import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.verdict.WorkloadCheck;
+import dev.minos.scenario.internal.workload.UnreliableStore.Bug;
 import dev.minos.system.Guarantee;
 import dev.minos.testing.TakesLong;
 import dev.minos.yaml.YamlMap;
@@ -174,7 +172,7 @@ final class WorkloadKindsTest {
         WorkloadKind kind = workload("watch").kind().with(YamlMap.parse("watch", setting));
         Workload workload =
                 new Workload(kind, 3, Duration.ofSeconds(1), List.of(group(1, 1, "write"), group(1, 0, "watch")));
-        FakeSystem system = new FakeSystem(new FakeStore(Bug.NONE, 1));
+        UnreliableStore system = new UnreliableStore(Bug.NONE, 1);
         system.repeatsOneEvent = true;
         History history = run(workload, system, 1, 100, false).history();
         History watches = history.select(i -> WatchPromise.WATCH.equals(history.mode(i)));
@@ -188,7 +186,7 @@ final class WorkloadKindsTest {
 
     @Test
     void aWatcherIsGivenTheTimeThatTheMachineHasLost() throws Exception {
-        FakeSystem system = new FakeSystem(new FakeStore(Bug.NONE, 1));
+        UnreliableStore system = new UnreliableStore(Bug.NONE, 1);
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
             ClientContext context =
                     new RunContext(workload("watch"), system, recorder, new RunState(), Set.of(), Duration.ZERO);
@@ -215,10 +213,10 @@ final class WorkloadKindsTest {
     private Ran run(Workload workload, Bug bug, long seed, int operations) throws IOException, InterruptedException {
         // A wrong store may never come to an end that all agree on.
         boolean finishes = bug == Bug.NONE || bug == Bug.CUTS_PAGES_SHORT;
-        return run(workload, new FakeSystem(new FakeStore(bug, seed)), seed, operations, finishes);
+        return run(workload, new UnreliableStore(bug, seed), seed, operations, finishes);
     }
 
-    private Ran run(Workload workload, FakeSystem system, long seed, int operations, boolean finishes)
+    private Ran run(Workload workload, UnreliableStore system, long seed, int operations, boolean finishes)
             throws IOException, InterruptedException {
         Path file = directory.resolve("history.jsonl");
         long origin = System.nanoTime();

@@ -1,15 +1,13 @@
 package dev.minos.scenario.internal.workload.txn;
 
 import dev.minos.system.Guarantee;
-import dev.minos.system.InProcessSystem;
 import dev.minos.system.ReadMode;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
-import dev.minos.system.SystemClient;
 import dev.minos.system.Transaction;
 import dev.minos.system.Transaction.Step;
 import dev.minos.system.internal.spi.BoundedLag;
-import dev.minos.system.internal.spi.Simulated;
+import dev.minos.testing.harness.FakeSystem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code zeroing} runs on the current state, and sets every key to 0 when the final checks begin.
  * </ul>
  */
-final class ModelStore extends InProcessSystem implements Simulated, BoundedLag {
+final class ModelStore extends FakeSystem implements BoundedLag {
     private static final int LAG = 4;
     private static final int LEAST_REQUESTS = 30;
 
@@ -66,19 +64,11 @@ final class ModelStore extends InProcessSystem implements Simulated, BoundedLag 
     }
 
     @Override
-    public SystemClient client(String node, Duration timeout) {
-        return new SystemClient() {
-            @Override
-            public Reply execute(Request request) {
-                return request instanceof Transaction transaction ? serve(transaction) : Reply.unsupported(request);
-            }
-
-            @Override
-            public void close() {}
-        };
+    protected Reply serve(String node, Request request) {
+        return request instanceof Transaction transaction ? execute(transaction) : Reply.unsupported(request);
     }
 
-    private synchronized Reply serve(Transaction transaction) {
+    private synchronized Reply execute(Transaction transaction) {
         Map<String, Object> current = new HashMap<>(states.get(states.size() - 1));
         Map<String, Object> older = states.get(Math.max(0, states.size() - LAG));
         states.add(current);

@@ -1,8 +1,11 @@
-package dev.minos.scenario;
+package dev.minos.scenario.internal.workload;
 
 import dev.minos.system.EventStream;
 import dev.minos.system.Reply;
 import dev.minos.system.Request;
+import dev.minos.testing.harness.FakeSystem;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * A store in memory that answers as a cluster does, one request after the other; some requests and some answers are lost on
  * the way. It can be told to be wrong in one way.
  */
-public final class FakeStore {
+final class UnreliableStore extends FakeSystem {
     /** In which way it is wrong. */
-    public enum Bug {
+    enum Bug {
         NONE,
         /** Nothing that is wrong: watches are told, now and then, that what comes next is forgotten. */
         REMEMBERS_LITTLE,
@@ -60,15 +63,20 @@ public final class FakeStore {
     private TreeMap<String, Entry> before = new TreeMap<>();
     private long index;
 
+    /** With this, a watch never breaks. */
+    volatile boolean repeatsOneEvent;
+
     private record Entry(String value, long version, long expiresNanos) {}
 
-    public FakeStore(Bug bug, long seed) {
+    UnreliableStore(Bug bug, long seed) {
+        super("unreliable", 3);
         this.bug = bug;
         this.random = new SplittableRandom(seed);
     }
 
     /** One attempt over a network that loses things. */
-    synchronized Reply ask(Request request) {
+    @Override
+    protected synchronized Reply serve(String node, Request request) {
         double luck = random.nextDouble();
         boolean changes = request.changes();
         if (luck < LOST) {
@@ -79,8 +87,31 @@ public final class FakeStore {
         return answerLost ? changes ? Reply.info("timeout", null) : Reply.fail("timeout", null) : reply;
     }
 
+    /** A connection that is over after all that is known now was told. */
+    @Override
+    public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
+        List<EventStream.Told> told = eventsBehind(cursor);
+        return new EventStream() {
+            private int next;
+
+            @Override
+            public Told next(Duration patience) throws IOException {
+                if (repeatsOneEvent) {
+                    return new Told("put", "w.0", "a", 1, "1");
+                }
+                if (next == told.size()) {
+                    throw new IOException("the stream ended");
+                }
+                return told.get(next++);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
     /** What a watch is told that goes on behind a place. */
-    synchronized List<EventStream.Told> eventsBehind(String cursor) throws EventStream.ForgottenException {
+    private synchronized List<EventStream.Told> eventsBehind(String cursor) throws EventStream.ForgottenException {
         long place = Long.parseLong(cursor);
         if (bug == Bug.REMEMBERS_LITTLE && random.nextInt(5) == 0) {
             throw new EventStream.ForgottenException("too far behind");
