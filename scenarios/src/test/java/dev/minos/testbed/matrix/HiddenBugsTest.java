@@ -12,6 +12,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.Timing;
 import dev.minos.scenario.internal.verdict.WriteOnceKeys;
 import dev.minos.system.Capability;
@@ -80,10 +81,10 @@ final class HiddenBugsTest {
 
     @Test
     void aViolationDoesNotHideThatTheReplicasDiffer() throws Exception {
-        String sentence = run(REGISTERS, (node, request) -> serve(node + request.key(), request))
-                .sentence();
-        assertTrue(sentence.contains("Linearizability violation"), sentence);
-        assertTrue(sentence.contains("replicas still differ"), sentence);
+        RunResult result = run(REGISTERS, (node, request) -> serve(node + request.key(), request));
+        assertEquals(Cause.ANOMALY, result.cause(), result.sentence());
+        assertTrue(result.verdict().notes().has(Clause.Kind.DIVERGED), result.sentence());
+        assertTrue(result.sentence().contains("replicas"), result.sentence());
     }
 
     /** The run ends as soon as it has had the races that the scenario asks for. */

@@ -13,6 +13,7 @@ import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.client.Clients;
 import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.output.RunFacts;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunOrigin;
 import dev.minos.scenario.internal.verdict.FinalResults;
@@ -116,7 +117,7 @@ final class FinalChecksTest {
 
     @Test
     void afterRefusedWritesTheReadsAreMadeOnceAndNotReported() throws Exception {
-        assertEquals(List.of("after the recovery time, no node accepts a write of final-0: wedged"), ask());
+        assertNotRecovered(ask(), "write of final-0", "wedged");
         assertEquals(2, staleReads.get(), "one round, in which a failure is tried twice");
         assertEquals(
                 List.of(Check.Status.FAILED, Check.Status.NOT_MADE, Check.Status.NOT_MADE, Check.Status.NOT_MADE),
@@ -126,7 +127,7 @@ final class FinalChecksTest {
     @Test
     void refusedReadsAreReportedOnce() throws Exception {
         takesWrites = true;
-        assertEquals(List.of("after the recovery time, the consistent read of k0 at n1 still fails: wedged"), ask());
+        assertNotRecovered(ask(), "consistent read of k0 at n1", "wedged");
         assertEquals(
                 List.of(Check.Status.PASSED, Check.Status.FAILED, Check.Status.NOT_MADE, Check.Status.NOT_MADE),
                 statuses);
@@ -216,7 +217,15 @@ final class FinalChecksTest {
         return Reply.fail("timeout", null);
     }
 
-    private List<String> ask() throws Exception {
+    private static void assertNotRecovered(List<Clause> failures, String request, String error) {
+        assertEquals(
+                List.of(Clause.Kind.NO_RECOVERY),
+                failures.stream().map(Clause::kind).toList());
+        String sentence = failures.get(0).sentence();
+        assertTrue(sentence.contains(request) && sentence.contains(error), sentence);
+    }
+
+    private List<Clause> ask() throws Exception {
         Store store = new Store();
         try (Recorder recorder = Recorder.create(directory.resolve("history.jsonl"), System::nanoTime)) {
             RunContext shift = new RunContext(
@@ -247,7 +256,7 @@ final class FinalChecksTest {
                 Notes judged = all.judged(true, new MachineLoad(System::nanoTime));
                 untested = judged.sentences(Note.Effect.UNTESTED);
                 statuses = judged.checks().stream().map(Check::status).toList();
-                return judged.sentences(Note.Effect.STORE_FAILED);
+                return judged.clauses(Note.Effect.STORE_FAILED);
             }
         }
     }

@@ -57,10 +57,13 @@ final class ReadBackTest {
 
     @Test
     void aWriteThatNoNodeHasIsLost() throws Exception {
+        LostWrites lost = whenTheThirdNodeSays(ok("old")).lost();
+        assertEquals(1, lost.count());
         assertEquals(
-                "1 acknowledged write lost on 1 key. The write of \"new\" to k0 was acknowledged by n1, but in the final"
-                        + " reads every node has the older value \"old\".",
-                whenTheThirdNodeSays(ok("old")).lost().sentence());
+                List.of("k0"), lost.keys().stream().map(LostWrites.Key::key).toList());
+        for (String fact : List.of("\"new\"", "by n1", "every node", "\"old\"")) {
+            assertTrue(lost.sentence().contains(fact), lost.sentence());
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.client.RunState;
 import dev.minos.scenario.internal.data.Data;
 import dev.minos.scenario.internal.data.PaddedValues;
 import dev.minos.scenario.internal.finals.RunContext;
+import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.system.Guarantee;
 import dev.minos.system.ReadMode;
@@ -121,10 +122,13 @@ final class SettledKeysTest {
     void aDeletedKeyMustNotComeBack() throws Exception {
         episode(WRITE, new Request.Delete("k0"));
         data.put("k0", "a");
+        List<Clause> found = episode().violations().stream().map(Note::clause).toList();
         assertEquals(
-                List.of("a key of an earlier episode came back after its deletion: k0 had no value at the end of e1 and"
-                        + " has not been written since, but a consistent read at n1 returns \"a\""),
-                episode().violations().stream().map(Note::sentence).toList());
+                List.of(Clause.Kind.CHANGED_KEY),
+                found.stream().map(Clause::kind).toList());
+        for (String fact : List.of("came back", "k0", "e1", "consistent read at n1", "\"a\"")) {
+            assertTrue(found.get(0).sentence().contains(fact), found.get(0).sentence());
+        }
     }
 
     @Test
@@ -194,7 +198,7 @@ final class SettledKeysTest {
         ChangedKeys changed = new ChangedKeys();
         for (Request request : requests) {
             PaddedValues.of(changed.following(store.client("n1", Duration.ZERO), size), size)
-                        .execute(request);
+                    .execute(request);
         }
         try (Recorder recorder = Recorder.create(directory.resolve(episodes + ".jsonl"), System::nanoTime)) {
             ClientContext run = new RunContext(
