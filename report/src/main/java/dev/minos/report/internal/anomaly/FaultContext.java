@@ -9,13 +9,20 @@ import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.status.NodeSpan;
 import dev.minos.scenario.internal.status.NodeTrack;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says what the testbed knows of the moment of an operation: which faults hit its node, and who led. */
+/**
+ * Says what the testbed knows of the moment of an operation: which faults hit its node or that of the write which it missed, and
+ * who led. A fault elsewhere is not named, since nothing ties it to the violation.
+ */
 record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
     private static final Set<Role> CULPRITS = Set.of(Role.STALE_OBSERVATION, Role.CULPRIT);
 
@@ -54,42 +61,70 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
             return "";
         }
         List<String> sentences = new ArrayList<>();
-        sentences.add(faultSentence(node, read));
+        List<Operation> missed = others.stream()
+                .filter(op -> !OperationText.reads(op) && op.outcome() == Outcome.OK)
+                .filter(op -> violation.roleOf(op.index()).type() == Role.NEWER_STATE)
+                .filter(op -> op.node() != null && !node.equals(op.node()))
+                .toList();
+        Optional<FaultWindow> fault = faultAt(node, read, missed);
+        sentences.add(faultSentence(node, read, fault.orElse(null)));
         sentences.add(leaderSentence(node, read));
-        sentences.add(writerSentence(node, others, violation));
+        sentences.add(writerSentence(missed, read, fault.orElse(null)));
         sentences.removeIf(String::isEmpty);
         return String.join(" ", sentences);
     }
 
-    private String faultSentence(String node, Operation read) {
+    /** Of the faults that had hit the node or its link to a writer: an active one, else one during a missed write, else the last. */
+    private Optional<FaultWindow> faultAt(String node, Operation read, List<Operation> missed) {
+        long when = read.completedNanos();
+        return faults.stream()
+                .filter(f -> f.inForce() && f.fromNanos() <= when)
+                .filter(f -> touches(f, node)
+                        || missed.stream()
+                                .anyMatch(write -> f.toNanos() > write.invokedNanos()
+                                        && f.links().contains(write.node() + ">" + node)))
+                .max(Comparator.comparing((FaultWindow f) -> f.covers(when))
+                        .thenComparing(f -> f.covers(when) && (cuts(f, node) || f.hits(node)))
+                        .thenComparing(f -> missed.stream().anyMatch(write -> f.covers(write.completedNanos())))
+                        .thenComparingLong(FaultWindow::fromNanos));
+    }
+
+    /** A fault on links has every node at one of their ends, so it counts only for those that lose the most. */
+    private boolean touches(FaultWindow fault, String node) {
+        Map<String, Long> ends = fault.links().stream()
+                .flatMap(link -> Stream.of(link.split(">", 2)))
+                .collect(Collectors.groupingBy(end -> end, Collectors.counting()));
+        return fault.hits(node)
+                || cuts(fault, node)
+                || (ends.containsKey(node) && ends.get(node).equals(Collections.max(ends.values())));
+    }
+
+    private String faultSentence(String node, Operation read, @Nullable FaultWindow fault) {
         String answered = (OperationText.reads(read) ? "The read" : "The operation") + " was served by " + node;
         long when = read.completedNanos();
-        Optional<FaultWindow> force = faults.stream()
-                .filter(f -> f.covers(when))
-                .max(Comparator.comparing((FaultWindow f) -> cuts(f, node) || f.hits(node))
-                        .thenComparingLong(FaultWindow::fromNanos));
-        if (force.isEmpty()) {
-            return answered + lately(when) + ".";
+        if (fault == null) {
+            return answered
+                    + (faults.stream().anyMatch(f -> f.tookEffect() && f.fromNanos() <= when)
+                            ? "."
+                            : "; no fault was active.");
         }
-        FaultWindow fault = force.get();
+        if (!fault.covers(when)) {
+            return answered + ", " + Formats.duration(when - fault.toNanos()) + " after " + name(fault)
+                    + " was healed.";
+        }
         String since = Formats.duration(when - fault.fromNanos());
-        String name = "“" + Formats.visible(fault.fault(), 60) + "”";
         return cuts(fault, node)
-                ? answered + ", which " + name + " had cut off from the majority " + since + " earlier."
-                : answered + ", " + since + " after " + name + " took effect.";
+                ? answered + ", which " + name(fault) + " had cut off from the majority " + since + " earlier."
+                : answered + ", " + since + " after " + name(fault) + " took effect.";
     }
 
+    private static String name(FaultWindow fault) {
+        return "“" + Formats.visible(fault.fault(), 60) + "”";
+    }
+
+    /** Only the statuses tell how many nodes a majority is. */
     private boolean cuts(FaultWindow fault, String node) {
-        return fault.cutsFromMajority(node, tracks.size());
-    }
-
-    private String lately(long when) {
-        return faults.stream()
-                .filter(f -> f.inForce() && f.toNanos() <= when)
-                .max(Comparator.comparingLong(FaultWindow::toNanos))
-                .map(f -> ", " + Formats.duration(when - f.toNanos()) + " after “" + Formats.visible(f.fault(), 60)
-                        + "” was healed")
-                .orElse("; no fault was active");
+        return !tracks.isEmpty() && fault.cutsFromMajority(node, tracks.size());
     }
 
     private String leaderSentence(String node, Operation read) {
@@ -117,15 +152,27 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
                 .max(Comparator.comparingLong(span -> span == null ? -1 : span.term()));
     }
 
-    private static String writerSentence(String node, List<Operation> others, Violation violation) {
-        List<String> nodes = others.stream()
-                .filter(op -> !OperationText.reads(op) && op.outcome() == Outcome.OK)
-                .filter(op -> violation.roleOf(op.index()).type() == Role.NEWER_STATE)
-                .filter(op -> op.node() != null && !node.equals(op.node()))
+    /** @param named the fault at the read's node; the writer's is named too only if that one was over before the write */
+    private String writerSentence(List<Operation> missed, Operation read, @Nullable FaultWindow named) {
+        if (missed.isEmpty()) {
+            return "";
+        }
+        List<String> nodes = missed.stream()
                 .map(op -> Formats.visible(String.valueOf(op.node()), 20))
                 .distinct()
                 .toList();
-        return nodes.isEmpty() ? "" : "The newer write had been acknowledged by " + Formats.list(nodes) + ".";
+        Operation write = missed.get(0);
+        String during = faults.stream()
+                .filter(f -> nodes.size() == 1 && f.inForce() && touches(f, nodes.get(0)))
+                .filter(f -> f.toNanos() > write.invokedNanos() && f.fromNanos() <= read.completedNanos())
+                .min(Comparator.comparingLong(FaultWindow::fromNanos))
+                .filter(f -> named == null || named.toNanos() < write.invokedNanos())
+                .map(f -> f.fromNanos() > write.completedNanos()
+                        ? ", " + Formats.duration(f.fromNanos() - write.completedNanos()) + " before " + name(f)
+                                + " took effect"
+                        : ", and overlapped " + name(f))
+                .orElse("");
+        return "The newer write had been acknowledged by " + Formats.list(nodes) + during + ".";
     }
 
     private @Nullable NodeSpan spanOf(String node, long when) {
