@@ -22,7 +22,7 @@ final class RecoveryText {
             return "";
         }
         long stall = windows.stream()
-                .mapToLong(window -> window.recovery().stallNanos())
+                .mapToLong(window -> window.recovery().outageNanos())
                 .max()
                 .orElse(0);
         String outage = "longest write outage " + seconds(stall);
@@ -42,7 +42,13 @@ final class RecoveryText {
                         .map(last -> "; slowest recovery "
                                 + seconds(last.recovery().slowestNanos()) + " (after '" + fault(last) + "')")
                         .orElse("")
-                + (open == null ? "" : "; the run ended too soon to measure recovery from '" + fault(open) + "'");
+                + (open == null || calm < 0
+                        ? ""
+                        : unmeasured(open, open.toNanos() + calm < endNanos ? "the next fault came" : "the run ended"));
+    }
+
+    private static String unmeasured(Window window, String end) {
+        return "; " + end + " too soon to measure recovery from '" + fault(window) + "'";
     }
 
     /** How long the clients ran without any fault after this one; negative if another was still active. */

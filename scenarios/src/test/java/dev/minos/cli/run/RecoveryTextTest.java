@@ -38,6 +38,17 @@ final class RecoveryTextTest {
                 RecoveryText.of(windows, 9 * SECOND));
     }
 
+    @Test
+    void theNextFaultEndsTheMeasurement() {
+        List<Window> windows =
+                List.of(window("pause n1", 0, 2, Map.of()), window("kill n1", 2, 8, Map.of("write", SECOND)));
+
+        assertEquals(
+                "longest write outage 1.0 s; slowest recovery 1.0 s (after 'kill n1');"
+                        + " the next fault came too soon to measure recovery from 'pause n1'",
+                RecoveryText.of(windows, 20 * SECOND));
+    }
+
     private static Window window(String fault, int from, int to, Map<String, Long> recovered) {
         return new Window(
                 from,

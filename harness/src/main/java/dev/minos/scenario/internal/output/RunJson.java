@@ -190,7 +190,8 @@ public final class RunJson {
         ObjectNode traffic = json.putObject("traffic");
         window.traffic().forEach((mode, counts) -> traffic.set(mode, RunFiles.fields(counts)));
         json.put("majority", window.left() != Window.Left.NO_MAJORITY)
-                .put("stallMillis", millis(window.recovery().stallNanos()));
+                .put("stallMillis", millis(window.recovery().stallNanos()))
+                .put("outageMillis", millis(window.recovery().outageNanos()));
         json.put("recovered", window.recovered());
         ObjectNode recovery = json.putObject("recoveryMillis");
         window.recovery().afterNanos().forEach((kind, nanos) -> recovery.put(kind, millis(nanos)));

@@ -235,7 +235,10 @@ record VerdictReader(Set<String> nodeLocal) {
                 json.path("to").asLong(),
                 traffic,
                 json.path("majority").asBoolean(true) ? Window.Left.A_MAJORITY : Window.Left.NO_MAJORITY,
-                new Recovery(nanos(json.path("stallMillis")), recovery),
+                new Recovery(
+                        nanos(json.path("stallMillis")),
+                        nanos(json.path(json.has("outageMillis") ? "outageMillis" : "stallMillis")),
+                        recovery),
                 nodeLocal);
     }
 

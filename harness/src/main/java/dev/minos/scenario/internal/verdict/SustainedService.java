@@ -69,15 +69,12 @@ public final class SustainedService {
         }
     }
 
-    /** Another fault begins, or the run ends: what follows is not this fault's doing if service was steady until now. */
+    /** Another fault begins, which ends the measurement. It has a result only if service was steady until now. */
     public void interrupted(long nowNanos) {
-        if (isSettled || startNanos == NOT_YET) {
-            return;
+        if (!isSettled && !isSteadyUntil(nowNanos)) {
+            startNanos = NOT_YET;
         }
-        isSettled = isSteadyUntil(nowNanos);
-        if (!isSettled) {
-            relapse();
-        }
+        isSettled = true;
     }
 
     private boolean isSteadyUntil(long nowNanos) {

@@ -65,8 +65,7 @@ public final class TrafficCount {
 
     void began(FaultTimeline.Span fault, long nowNanos) {
         hasSeenFault = true;
-        windows.values().forEach(FaultWindow::followed);
-        windows.values().forEach(window -> window.services.values().forEach(service -> service.interrupted(nowNanos)));
+        windows.values().forEach(window -> window.followed(nowNanos));
         windows.put(fault.id(), new FaultWindow(fault));
     }
 
@@ -76,6 +75,10 @@ public final class TrafficCount {
             return;
         }
         window.toNanos = nanos;
+        if (windows.values().stream().anyMatch(FaultWindow::isActive)) {
+            window.followed(nanos);
+            return;
+        }
         for (String kind : kinds.all()) {
             long[] before = baseline.getOrDefault(kind, new long[2]);
             if (!kinds.nodeLocal().contains(kind)) {
@@ -126,7 +129,7 @@ public final class TrafficCount {
                 window.toNanos,
                 new LinkedHashMap<>(window.counts),
                 MajorityHealth.left(nodes, faults, from, window.toNanos),
-                new Recovery(window.stallUntil(nowNanos), recovered),
+                new Recovery(window.stallUntil(nowNanos), window.outageUntil(nowNanos), recovered),
                 kinds.nodeLocal());
     }
 
@@ -142,10 +145,9 @@ public final class TrafficCount {
         private final Map<String, SustainedService> services = new HashMap<>();
         private long toNanos = endNanos;
         private long stallNanos;
-        /** Whether a write that was invoked after the fault has been acknowledged. */
-        private boolean isWritten;
-        /** Until another fault begins, a later outage is this one's too: a restarted node may do its harm late. */
-        private boolean isFollowed;
+        private long outageNanos;
+        /** When another fault took over. Until then an outage is this one's: a restarted node may do its harm late. */
+        private long followedNanos = Long.MAX_VALUE;
 
         FaultWindow(FaultTimeline.Span fault) {
             this.fault = fault;
@@ -165,18 +167,33 @@ public final class TrafficCount {
             }
             if (acknowledges) {
                 stallNanos = stallUntil(Math.min(completed, endNanos));
-                isWritten |= invoked >= toNanos;
+                outageNanos = outageUntil(Math.min(completed, endNanos));
             }
         }
 
-        void followed() {
-            isFollowed = true;
+        boolean isActive() {
+            return toNanos == endNanos;
+        }
+
+        void followed(long nowNanos) {
+            if (!isActive()) {
+                followedNanos = Math.min(followedNanos, nowNanos);
+                services.values().forEach(service -> service.interrupted(nowNanos));
+            }
         }
 
         long stallUntil(long nowNanos) {
-            return isWritten && isFollowed
-                    ? stallNanos
-                    : Math.max(stallNanos, nowNanos - Math.max(acknowledgedNanos, fault.fromNanos()));
+            return Math.max(stallNanos, Math.min(nowNanos, followedNanos) - silentSinceNanos());
+        }
+
+        long outageUntil(long nowNanos) {
+            return silentSinceNanos() < followedNanos
+                    ? Math.max(outageNanos, nowNanos - silentSinceNanos())
+                    : outageNanos;
+        }
+
+        private long silentSinceNanos() {
+            return Math.max(acknowledgedNanos, fault.fromNanos());
         }
     }
 

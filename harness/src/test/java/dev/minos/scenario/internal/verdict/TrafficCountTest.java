@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TrafficCountTest {
     private static final Workload WORKLOAD = new Workload(
@@ -58,6 +60,35 @@ final class TrafficCountTest {
                 new Window.Counts(1, 0, 0, 0),
                 traffic.windows().get(0).traffic().get("write"));
         assertEquals(new Window.Counts(1, 1, 0, 0), traffic.whole().get("write"));
+    }
+
+    /** The pause is healed before the kill, during a kill that began later, and during one that began earlier. */
+    @ParameterizedTest
+    @CsvSource({"1301", "1200", "900"})
+    void aPauseIsNotChargedWithTheOutageOfAKill(long killedMillis) {
+        long milli = 1_000_000;
+        HistoryBuilder builder = History.builder();
+        for (long at = 0; at < 11_000; at += 20) {
+            builder.at(at * milli).invoke(0, "write", "k0", "0-" + at);
+            builder.at((at + 1) * milli);
+            if (at >= 900 && at < 6_500) {
+                builder.fail(0, "refused");
+            } else {
+                builder.ok(0, null);
+            }
+        }
+        List<FaultTimeline.Span> faults = List.of(
+                new FaultTimeline.Span(1, "pause n1", 1_000 * milli, 1_300 * milli, List.of(), List.of("n1")),
+                new FaultTimeline.Span(2, "kill n1", killedMillis * milli, 6_300 * milli, List.of(), List.of("n1")));
+
+        List<Window> windows = TrafficCount.of(builder.build(), List.of("n1"), faults, WORKLOAD, 11_000 * milli)
+                .windows();
+
+        assertEquals(Map.of(), windows.get(0).recovery().afterNanos());
+        assertEquals(
+                Math.max(killedMillis, 1_300) - 1_000, windows.get(0).recovery().stallNanos() / milli);
+        assertEquals(Map.of("write", 201 * milli), windows.get(1).recovery().afterNanos());
+        assertEquals(5_501, windows.get(0).recovery().outageNanos() / milli);
     }
 
     @Test
