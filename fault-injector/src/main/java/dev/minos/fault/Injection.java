@@ -18,7 +18,7 @@ public final class Injection implements AutoCloseable {
         this.open = effect != null;
     }
 
-    /** Whether it was healed after it had met something. */
+    /** Whether it was healed on time, after it had met something. */
     public boolean wasEffective() {
         return wasEffective;
     }
@@ -53,9 +53,13 @@ public final class Injection implements AutoCloseable {
 
     /** Heals the fault, verifies that and logs it; does nothing once that has succeeded. */
     @Override
-    public synchronized void close() {
+    public void close() {
+        close(null);
+    }
+
+    synchronized void close(@Nullable String whyEarly) {
         if (open && effect != null) {
-            open = !injector.heal(this, effect);
+            open = !injector.heal(this, effect, whyEarly);
         }
     }
 }

@@ -146,9 +146,14 @@ public final class Injector implements AutoCloseable {
 
     /** Heals all active faults, the newest first. */
     public void healAll() {
+        healAll(null);
+    }
+
+    /** The same ahead of their time, for a reason that the log records. Not API. */
+    public void healAll(@Nullable String reason) {
         List<Injection> newestFirst = new ArrayList<>(open);
         Collections.reverse(newestFirst);
-        newestFirst.forEach(Injection::close);
+        newestFirst.forEach(injection -> injection.close(reason));
     }
 
     /** The active injections. */
@@ -218,12 +223,12 @@ public final class Injector implements AutoCloseable {
      * False if the fault could not be undone and is still active. Healing is then retried, at the latest when all
      * faults are healed.
      */
-    boolean heal(Injection injection, Effect effect) {
+    boolean heal(Injection injection, Effect effect, @Nullable String whyEarly) {
         boolean undone = false;
         FaultLog.Entry installed = injection.entry();
         FaultLog.Phase phase = FaultLog.Phase.HEALED;
         Evidence evidence = NOTHING;
-        @Nullable String reason = null;
+        @Nullable String reason = whyEarly;
         long begun = log.nanos();
         long nanos = begun;
         try {
@@ -247,7 +252,7 @@ public final class Injector implements AutoCloseable {
         if (undone) {
             open.remove(injection);
         }
-        injection.wasEffective = phase == FaultLog.Phase.HEALED;
+        injection.wasEffective = phase == FaultLog.Phase.HEALED && whyEarly == null;
         Attempt attempt = new Attempt(installed.id(), installed.intent(), installed.fault(), effect, installed.armed());
         write(attempt.entry(phase, begun, nanos, evidence, reason));
         return undone;

@@ -227,7 +227,7 @@
     }
   }
   find("stop").addEventListener("click", () => step("stop", "Stopping: healing faults, stopping nodes and checking the history."));
-  find("heal").addEventListener("click", () => step("heal", "Healed."));
+  find("heal").addEventListener("click", () => step("heal", "Healed by hand, which the verdict will say."));
 
   /** The server goes when the command ends; the report stays in this page. */
   async function keepReport() {

@@ -7,10 +7,12 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RecordedRun;
 import dev.minos.scenario.internal.reuse.SpreadKeys;
 import dev.minos.scenario.internal.reuse.Systems;
+import dev.minos.scenario.internal.run.DiskExperiment;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +25,7 @@ public final class Clusters implements Systems {
     private final Place place;
     private final long seed;
     private final Links links;
+    private final DiskExperiment experiment = new DiskExperiment(this::cluster);
 
     @SuppressWarnings("ThreadLocalUsage") // a command has one instance
     private final ThreadLocal<RunDirectory> home = new ThreadLocal<>();
@@ -40,6 +43,10 @@ public final class Clusters implements Systems {
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory) throws IOException {
         home.set(directory);
+        return cluster(scenario, directory);
+    }
+
+    private SystemUnderTest cluster(Scenario scenario, RunDirectory directory) throws IOException {
         return SpreadKeys.of(place.make(scenario, directory, scenario.seedOr(seed), links));
     }
 
@@ -51,6 +58,14 @@ public final class Clusters implements Systems {
     @Override
     public boolean reportsLeader() {
         return !place.carriesMessages();
+    }
+
+    @Override
+    public @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
+            throws IOException, InterruptedException {
+        return place.isLocal()
+                ? experiment.doubt(scenario, new RunDirectory(directory.resolve("disks")), stopped)
+                : null;
     }
 
     @Override

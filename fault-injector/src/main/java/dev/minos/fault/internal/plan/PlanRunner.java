@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -46,7 +48,8 @@ public final class PlanRunner {
     private final long seed;
     private final BooleanSupplier isOver;
     private final Consumer<Fault> beforehand;
-    private List<Boolean> effects = List.of();
+    private final AtomicInteger origins = new AtomicInteger();
+    private List<Execution> followed = List.of();
 
     /**
      * The seed determines each step's random choices, independently of the other steps. {@code isOver} is polled; once
@@ -71,6 +74,7 @@ public final class PlanRunner {
     /** The same in a fault phase of this length, at whose end triggers stop waiting; null if the plan sets its end. */
     public void follow(Plan plan, @Nullable Duration phase) {
         long origin = System.nanoTime();
+        StepTimes.Due start = new StepTimes.Due(0, injector.nanos());
         ExecutorService hands = Executors.newCachedThreadPool(Threads.named("minos-plan"));
         Bounds bounds = new Bounds(origin, origin + plan.length().toNanos(), phase);
         Random seeds = new Random(seed);
@@ -81,6 +85,7 @@ public final class PlanRunner {
         for (Plan.Step step : plan.steps()) {
             Lock turn = turns.computeIfAbsent(step.fault().line(), line -> new ReentrantLock(true));
             previous = new Execution(step, new Random(seeds.nextLong()), turn, bounds, previous);
+            previous.planned = step.start() == Plan.Start.AT && step.trigger() == null ? start.after(step.at()) : null;
             executions.add(previous);
             patience = patience.plus(step.trigger() == null ? Duration.ZERO : bounds.limit(step.trigger()))
                     .plus(step.until() == null ? Duration.ZERO : step.until().within());
@@ -96,12 +101,18 @@ public final class PlanRunner {
         } finally {
             end(hands, patience);
         }
-        effects = executions.stream().map(execution -> execution.wasEffective).toList();
+        followed = executions;
     }
 
     /** Returns for each step of the plan that was followed last whether its fault took effect and was healed. */
     public List<Boolean> effects() {
-        return effects;
+        return followed.stream().map(execution -> execution.wasEffective).toList();
+    }
+
+    /** Returns a clause for each step of that plan which was so late that a written overlap or order did not happen. */
+    public List<String> deviations() {
+        return StepTimes.deviations(
+                followed.stream().flatMap(one -> Stream.ofNullable(one.times)).toList());
     }
 
     /** The times of one execution of a plan. */
@@ -141,6 +152,12 @@ public final class PlanRunner {
 
         /** The nodes of the triggers up to this step, the latest first. */
         private volatile List<String> named = List.of();
+
+        /** Null until it begins, unless it has a fixed time. */
+        private volatile StepTimes.@Nullable Due planned;
+
+        /** Null unless its fault has been active. */
+        private volatile @Nullable StepTimes times;
 
         private volatile boolean hasStruck;
         private volatile boolean isArmed;
@@ -209,6 +226,9 @@ public final class PlanRunner {
                 return false;
             }
             named = other.named;
+            if (isWith && step.trigger() == null) {
+                planned = Objects.requireNonNull(other.planned).after(step.at());
+            }
             return await(System.nanoTime() + step.at().toNanos());
         }
 
@@ -305,6 +325,9 @@ public final class PlanRunner {
         }
 
         private Injection inject(FaultLog.@Nullable Armed armed) {
+            if (planned == null) {
+                planned = new StepTimes.Due(origins.incrementAndGet(), injector.nanos());
+            }
             hasBegun = true;
             Execution next = listener;
             boolean ignored = next == null || await(() -> next.isArmed || next.hasEnded);
@@ -330,6 +353,13 @@ public final class PlanRunner {
             boolean ignored =
                     (!replacements.isEmpty() || await(start + step.hold().toNanos()))
                             && await(() -> isReplaced() || isDone.getAsBoolean());
+            times = new StepTimes(
+                    step,
+                    before == null ? null : before.step,
+                    !replacements.isEmpty(),
+                    Objects.requireNonNull(planned),
+                    StepTimes.begunNanos(injection.entry()),
+                    injector.nanos());
             injection.close();
             wasEffective = injection.wasEffective();
         }

@@ -38,7 +38,7 @@ public record Clause(Kind kind, String sentence, String node, int exitCode, Stri
         /** The machine was too busy for a deadline to count. */
         OVERLOADED,
         OTHER,
-        /** A node writes files that disk faults cannot reach. */
+        /** The store keeps data where disk faults cannot reach it, or Minos could not rule that out. */
         OUTSIDE_FILES,
         /** The workload needs more operations than the run gave it time for. */
         TOO_SHORT,

@@ -5,6 +5,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,12 @@ public abstract class ForwardingSystems implements Systems {
     @Override
     public boolean reportsLeader() {
         return systems.reportsLeader();
+    }
+
+    @Override
+    public @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
+            throws IOException, InterruptedException {
+        return systems.diskDoubt(scenario, directory, stopped);
     }
 
     @Override

@@ -110,6 +110,12 @@ public final class SharedCluster implements Systems, AutoCloseable {
     }
 
     @Override
+    public @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
+            throws IOException, InterruptedException {
+        return systems.diskDoubt(scenario, directory, stopped);
+    }
+
+    @Override
     public void whenStarted(SystemUnderTest system, BooleanSupplier stopped) throws IOException {
         systems.whenStarted(system, stopped);
     }

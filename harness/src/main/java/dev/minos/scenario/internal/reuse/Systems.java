@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.host.Means;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,18 @@ public interface Systems {
     /** Whether a fault can target the leader; if not, shrinking tries no such fault. */
     default boolean reportsLeader() {
         return true;
+    }
+
+    /**
+     * Why disk faults may miss the store's data; null if they reach it, or the nodes are no processes of this machine. The first
+     * call may start a cluster, so the caller must have none running.
+     *
+     * @param directory gets a directory for that cluster
+     * @param stopped whether the user has stopped the run
+     */
+    default @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
+            throws IOException, InterruptedException {
+        return null;
     }
 
     /**

@@ -1,9 +1,7 @@
 package dev.minos.scenario.internal.rule;
 
 import dev.minos.scenario.internal.record.Clause;
-import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.verdict.ClusterFacts;
-import dev.minos.scenario.internal.verdict.ClusterFacts.OutsideFile;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Notes;
@@ -13,8 +11,6 @@ import java.util.stream.Collectors;
 
 /** The rules on whether the testbed did what the scenario asks for. */
 final class FaultRules {
-    private static final int MOST_FILES = 3;
-
     private FaultRules() {}
 
     static Notes tookEffect(FinishedRun run) {
@@ -45,27 +41,22 @@ final class FaultRules {
         return unverified;
     }
 
-    /** A file with the clients' keys may be the store's log, and a power failure that spares it shows nothing. */
-    static Notes outsideFiles(FinishedRun run) {
-        List<OutsideFile> files = run.cluster().outsideFiles();
-        List<OutsideFile> withKeys = files.stream().filter(OutsideFile::hasKeys).toList();
-        if (files.isEmpty()) {
-            return Notes.NONE;
-        }
-        String unreached = "disk faults cannot reach what is outside the data directory, such as "
-                + names(withKeys.isEmpty() ? files : withKeys);
-        return withKeys.isEmpty()
-                ? Notes.of(Effect.FACT.of(Clause.Kind.OUTSIDE_FILES.saying(unreached)))
-                        .and(Notes.remark("The " + unreached + "."))
-                : Notes.of(Effect.UNTESTED.of(Clause.Kind.OUTSIDE_FILES.saying(
-                        "the " + unreached + ", with the clients' keys; move that into {data}")));
+    static Notes plan(FinishedRun run) {
+        FaultTimeline timeline = run.cluster().timeline();
+        List<String> cutShort = timeline.cutShort().stream().distinct().toList();
+        return Effect.UNTESTED
+                .ofAll(run.policy().holdsToPlan() ? timeline.late() : List.of())
+                .and(
+                        run.policy().toleratesHealingByHand()
+                                ? Notes.remark(
+                                        cutShort.stream().map(one -> one + ".").collect(Collectors.joining(" ")))
+                                : Effect.UNTESTED.ofAll(cutShort));
     }
 
-    private static String names(List<OutsideFile> files) {
-        return files.stream()
-                .limit(MOST_FILES)
-                .map(file -> "'" + AnomalyText.plain(file.name()) + "' of " + file.node())
-                .collect(Collectors.joining(", "));
+    /** A power failure that spares the store's log shows nothing. */
+    static Notes outsideFiles(FinishedRun run) {
+        String doubt = run.diskDoubt();
+        return doubt == null ? Notes.NONE : Notes.of(Effect.UNTESTED.of(Clause.Kind.OUTSIDE_FILES.saying(doubt)));
     }
 
     /** A node that cannot start again is the store's failure, although its fault could not be healed. */

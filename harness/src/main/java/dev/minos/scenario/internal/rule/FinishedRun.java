@@ -18,7 +18,11 @@ import dev.minos.system.internal.spi.Promises;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All that the rules may look at. It is complete before any of them runs, so none of them reads a file or asks a node. */
+/**
+ * All that the rules may look at. It is complete before any of them runs, so none of them reads a file or asks a node.
+ *
+ * @param diskDoubt why the run's disk faults may have missed the store's data; null if nothing suggests that
+ */
 public record FinishedRun(
         Scenario scenario,
         RunPolicy policy,
@@ -26,7 +30,8 @@ public record FinishedRun(
         Circumstances circumstances,
         List<ModeResult> modes,
         Traffic traffic,
-        boolean interrupted) {
+        boolean interrupted,
+        @Nullable String diskDoubt) {
     /**
      * What is known of the system and the machine.
      *
@@ -49,6 +54,10 @@ public record FinishedRun(
                         observed.history(), observed.voters(), observed.faults(), workload, observed.endNanos())
                 : tally.traffic();
         return traffic.until(observed.online().stop());
+    }
+
+    public FinishedRun withDiskDoubt(@Nullable String doubt) {
+        return new FinishedRun(scenario, policy, observed, circumstances, modes, traffic, interrupted, doubt);
     }
 
     ClusterFacts cluster() {

@@ -13,6 +13,7 @@ public final class RunRules {
     static final List<Rule> ALL = List.of(
             Rule.of("crashes", NodeRules::crashes),
             Rule.of("faults", FaultRules::tookEffect),
+            Rule.of("plan", FaultRules::plan),
             Rule.of("outside-files", FaultRules::outsideFiles),
             Rule.of("testbed", FaultRules::testbed),
             Rule.of("damaged-nodes", NodeRules::damaged),

@@ -48,6 +48,8 @@ public final class Nemesis {
     private final Supplier<@Nullable String> leader;
     private final BooleanSupplier seen;
     private final Conditions conditions;
+    /** Those of the current round, or of the first pass through a schedule. */
+    private final List<String> deviations = new ArrayList<>();
     /** Those of the last step. */
     private List<Injection> last = List.of();
 
@@ -71,17 +73,25 @@ public final class Nemesis {
         this.seen = seen;
     }
 
-    /** What the scenario says, for its time. */
-    void follow(Scenario scenario, long seed, EventMonitor events) {
+    /** Injects the scenario's faults for its time. Returns a clause for each late step, unless a round had none. */
+    List<String> follow(Scenario scenario, long seed, EventMonitor events) {
         injector.observe(events);
         events.beginFaults();
         List<List<Boolean>> rounds = new ArrayList<>();
+        List<String> late = new ArrayList<>();
+        boolean hasRunAsWritten = false;
         do {
-            rounds.add(round(scenario, seed + rounds.size(), events));
+            deviations.clear();
+            List<Boolean> effects = round(scenario, seed + rounds.size(), events);
+            rounds.add(effects);
+            // In a round in which a step is skipped, that step cannot be late.
+            hasRunAsWritten |= deviations.isEmpty() && !effects.contains(false);
+            late.addAll(late.isEmpty() ? deviations : List.of());
         } while (rounds.size() < scenario.rounds() && recovers(scenario.timing()));
         if (scenario.rounds() > 1) {
             conditions.ran(new Rounds(rounds), seen.getAsBoolean());
         }
+        return hasRunAsWritten ? List.of() : late;
     }
 
     /** Gives the clients time to see what a round has done, and returns whether another can follow. */
@@ -109,6 +119,7 @@ public final class Nemesis {
         }
         PlanRunner runner = runner(seed, hasEnded);
         runner.follow(scenario.plan(), time.equals(Timing.AS_PLANNED) ? null : time);
+        deviations.addAll(runner.deviations());
         sleepUntil(deadline);
         return runner.effects();
     }
@@ -139,7 +150,9 @@ public final class Nemesis {
                     runner(seeds.nextLong(), isOver).follow(triggered, Timing.ENDLESS);
                 } else {
                     Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                    runner(seeds.nextLong(), hasEnded).follow(triggered, TriggeredSteps.firstPass(group, left));
+                    PlanRunner runner = runner(seeds.nextLong(), hasEnded);
+                    runner.follow(triggered, TriggeredSteps.firstPass(group, left));
+                    deviations.addAll(runner.deviations());
                 }
                 if (hasEnded.getAsBoolean() || (!step.faults().isEmpty() && seen.getAsBoolean())) {
                     return;

@@ -11,6 +11,7 @@ import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.reach.Conditions;
 import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.status.FailureSource;
+import dev.minos.scenario.internal.verdict.FaultTimeline;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.ForwardingSystem;
 import dev.minos.system.internal.spi.Simulated;
@@ -23,7 +24,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The time in which the clients run: warm-up, faults, and quiet. Belongs to the thread of the run. */
-record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Conditions conditions, NodeFailures failures) {
+record Phases(
+        RunFacts run,
+        RunState state,
+        AcknowledgedWrites writes,
+        Conditions conditions,
+        NodeFailures failures,
+        FaultTimeline timeline) {
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(10);
     private static final int WARM_UP_WRITES = 10;
 
@@ -58,7 +65,7 @@ record Phases(RunFacts run, RunState state, AcknowledgedWrites writes, Condition
                 conditions);
 
         try (StopMonitor monitor = monitor(context.system(), workloads.first().clients())) {
-            nemesis.follow(scenario, run.origin().seed(), events);
+            timeline.wereLate(nemesis.follow(scenario, run.origin().seed(), events));
         }
         injector.healAll();
         state.enter("quiet");

@@ -169,7 +169,7 @@ public final class RunExecution {
     private void heal() {
         Injector injector = activeInjector;
         if (injector != null) {
-            injector.healAll();
+            injector.healAll(FaultTimeline.BY_HAND);
         }
     }
 
@@ -259,7 +259,7 @@ public final class RunExecution {
             }
             supervisor.deadline().limitFaults(state::isOverBudget);
             supervisor.deadline().allowFor(machine);
-            new Phases(run, state, writes, conditions, failures).follow(injector, workloads, events);
+            new Phases(run, state, writes, conditions, failures, timeline).follow(injector, workloads, events);
             saturation = load.read();
             workloads.concurrently(WorkloadExecution::stop);
             Stream.ofNullable(failures.shortage()).forEach(troubles::add);

@@ -1,5 +1,6 @@
 package dev.minos.scenario.internal.run;
 
+import dev.minos.fault.Fault;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Mechanism;
@@ -54,14 +55,16 @@ record RunObservations(
                 builds != null && builds.neverRan(),
                 missing,
                 processes.supervisor().deadline().isMissed(),
-                outsideFiles());
+                hadDiskFault());
     }
 
-    private List<ClusterFacts.OutsideFile> outsideFiles() throws IOException {
-        boolean hadDiskFault = timeline.spans().stream()
-                .flatMap(span -> FaultKind.find(span.fault()).stream())
+    /** The timeline of an endless run has forgotten its faults. */
+    private boolean hadDiskFault() {
+        return (run.policy().endless()
+                        ? run.scenario().faults().stream().map(Fault::line)
+                        : timeline.spans().stream().map(FaultTimeline.Span::fault))
+                .flatMap(line -> FaultKind.find(line).stream())
                 .anyMatch(kind -> kind.mechanism() == Mechanism.FUSE);
-        return hadDiskFault ? OutsideFiles.of(system.cluster(), run.started()) : List.of();
     }
 
     private ClusterFacts.Crashes crashes() throws IOException, InterruptedException {

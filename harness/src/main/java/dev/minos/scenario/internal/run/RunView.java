@@ -80,7 +80,7 @@ public final class RunView {
                 .toList();
     }
 
-    /** Faults that did not apply or had no verified effect, a sentence each. */
+    /** Faults that did not apply, had no verified effect or were healed by hand, a sentence each. */
     public List<String> troubles() {
         return run.timeline().troubles();
     }
@@ -110,7 +110,7 @@ public final class RunView {
         return run.verdicts().get();
     }
 
-    /** Heals every active fault; the schedule continues with its next fault on time. */
+    /** Heals every active fault; the schedule continues with its next fault on time, but the run cannot pass. */
     public void heal() {
         run.heal().run();
     }

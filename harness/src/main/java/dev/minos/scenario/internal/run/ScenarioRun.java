@@ -269,13 +269,22 @@ public final class ScenarioRun {
     }
 
     /** The last remark depends on the outcome, and changes nothing. */
-    private RunVerdict judge(Observed observed, FinishedRun.Circumstances circumstances) throws IOException {
+    private RunVerdict judge(Observed observed, FinishedRun.Circumstances circumstances)
+            throws IOException, InterruptedException {
         Scenario scenario = facts.scenario();
         List<ModeResult> modes = modes(observed);
         Traffic traffic = FinishedRun.traffic(scenario.workload(), observed);
-        FinishedRun run =
-                new FinishedRun(scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted());
+        FinishedRun run = new FinishedRun(
+                scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted(), null);
         RunVerdict verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
+        if (verdict.conclusion() == Conclusion.EXPECTED && observed.cluster().hadDiskFault()) {
+            // Only a pass needs the experiment, which may start a cluster. A signal that has ended an endless run does
+            // not stop it.
+            boolean wasStopped = state.interrupted();
+            run = run.withDiskDoubt(setup.systems()
+                    .diskDoubt(scenario, facts.directory().path(), () -> !wasStopped && state.interrupted()));
+            verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
+        }
         String remark = verdict.conclusion() == Conclusion.EXPECTED
                 ? missedClients(observed)
                 : disks.remark(verdict.sentence());

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.run;
 
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.language.Trigger;
 import dev.minos.fault.internal.support.Trees;
@@ -176,7 +177,8 @@ public final class WarmCluster implements AutoCloseable {
         }
     }
 
-    private SharedCluster clusterFor(Scenario episode, List<Scenario> companions) throws IOException {
+    private SharedCluster clusterFor(Scenario episode, List<Scenario> companions)
+            throws IOException, InterruptedException {
         SharedCluster shared = cluster;
         SystemUnderTest system = shared == null ? null : shared.system();
         List<Fault> kept = expected;
@@ -200,6 +202,11 @@ public final class WarmCluster implements AutoCloseable {
         equipment = Stream.concat(kept.stream(), episode.faults().stream())
                 .filter(fault -> !fault.needs().isEmpty())
                 .toList();
+        if (episode.needs().contains(Need.DISK)
+                || equipment.stream().anyMatch(fault -> fault.needs().contains(Need.DISK))) {
+            // The experiment needs the place of the cluster, which is still running when an episode is judged.
+            String unused = setup.systems().diskDoubt(episode, home.path(), () -> interrupted);
+        }
         started++;
         age = ClusterAge.FRESH;
         cluster = new SharedCluster(new Equipping(setup.systems(), kept), home);
@@ -236,6 +243,12 @@ public final class WarmCluster implements AutoCloseable {
                         new Plan.Step(Duration.ZERO, Duration.ZERO, faults.get(0), Plan.Start.AT, trigger, null)));
             }
             return systems.make(scenario.following(scenario.name(), all).withSeed(scenario.seed()), directory);
+        }
+
+        @Override
+        public @Nullable String diskDoubt(Scenario scenario, Path directory, BooleanSupplier stopped)
+                throws IOException, InterruptedException {
+            return systems.diskDoubt(scenario, directory, stopped);
         }
 
         @Override

@@ -9,6 +9,7 @@ import java.util.List;
  * @param missedConditions a clause for each condition of the scenario that did not arise
  * @param missingEvidence what the scenario requires of the logs, and none has
  * @param missedRecovery whether the cluster missed its deadline after a fault, which ends the faults
+ * @param hadDiskFault whether a fault acted on a simulated disk
  */
 public record ClusterFacts(
         List<String> nodes,
@@ -19,14 +20,7 @@ public record ClusterFacts(
         boolean missedSecondBuild,
         List<String> missingEvidence,
         boolean missedRecovery,
-        List<OutsideFile> outsideFiles) {
-    /**
-     * A file that a node writes beside its simulated disk.
-     *
-     * @param hasKeys whether it contains keys that clients wrote
-     */
-    public record OutsideFile(String node, String name, boolean hasKeys) {}
-
+        boolean hadDiskFault) {
     /**
      * @param doubtful crashes that were first seen after a signal, which may have caused them
      * @param exited the nodes that have ended by themselves
@@ -46,6 +40,6 @@ public record ClusterFacts(
     static ClusterFacts none() {
         Crashes crashes = new Crashes(List.of(), List.of(), List.of(), List.of(), List.of(), true);
         return new ClusterFacts(
-                List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false, List.of());
+                List.of(), new FaultTimeline(false), crashes, List.of(), List.of(), false, List.of(), false, false);
     }
 }

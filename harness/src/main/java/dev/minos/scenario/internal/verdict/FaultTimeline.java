@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults of a run as the log tells them. Safe for use by many threads. */
 public final class FaultTimeline {
+    /** The reason in the log for a fault that a person has healed. */
+    public static final String BY_HAND = "by hand, on the live page";
+
     private static final int MOST_REMEMBERED = 10;
 
     private final Map<Integer, Span> spans = new LinkedHashMap<>();
@@ -28,6 +31,8 @@ public final class FaultTimeline {
     private final List<String> skipped = new ArrayList<>();
     private final List<String> forcedStops = new ArrayList<>();
     private final List<String> unshown = new ArrayList<>();
+    private final List<String> late = new ArrayList<>();
+    private final List<String> cutShort = new ArrayList<>();
     /** By the fault's id. */
     private final Map<Integer, FaultLog.Entry> unhealed = new LinkedHashMap<>();
 
@@ -100,6 +105,9 @@ public final class FaultTimeline {
                 end(entry);
                 unhealed.remove(entry.id());
                 fruitful++;
+                if (BY_HAND.equals(entry.reason())) {
+                    add(cutShort, "'" + entry.fault() + "' was healed " + BY_HAND);
+                }
             }
             case SKIPPED -> {
                 attempted(entry);
@@ -195,10 +203,25 @@ public final class FaultTimeline {
                 new Span(0, "exit of " + node, Impact.ENDS, fromNanos, toNanos, List.of(), List.of(node)));
     }
 
-    /** Faults that were skipped or failed, a sentence each. */
+    /** Notes the steps that were so late that an overlap or an order of the plan did not happen, a clause each. */
+    public synchronized void wereLate(List<String> steps) {
+        late.addAll(steps);
+    }
+
+    public synchronized List<String> late() {
+        return List.copyOf(late);
+    }
+
+    /** Faults that a person has healed, a sentence each. */
+    public synchronized List<String> cutShort() {
+        return List.copyOf(cutShort);
+    }
+
+    /** Faults that were skipped, failed or were cut short, a sentence each. */
     public synchronized List<String> troubles() {
         List<String> all = new ArrayList<>(skipped);
         all.addAll(unshown);
+        all.addAll(cutShort);
         all.addAll(unhealed());
         return all;
     }

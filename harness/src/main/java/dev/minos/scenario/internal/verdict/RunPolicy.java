@@ -37,6 +37,16 @@ public record RunPolicy(boolean generated, boolean drawn, boolean endless, boole
         return drawn && generated;
     }
 
+    /** Whether the overlaps and the order of the steps must happen as planned. Only an author means something by them. */
+    public boolean holdsToPlan() {
+        return !generated && !toleratesSkippedFaults();
+    }
+
+    /** Whether the run can pass although a person has healed a fault. An endless run has always further ones. */
+    public boolean toleratesHealingByHand() {
+        return endless;
+    }
+
     /** Whether a fault may end before a request is sent or a failover is over. */
     public boolean allowsBriefFaults() {
         return generated;

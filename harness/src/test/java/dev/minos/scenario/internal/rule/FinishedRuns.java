@@ -32,7 +32,6 @@ public final class FinishedRuns {
     boolean interrupted;
     List<Note> doubtful = List.of();
     List<String> processDeaths = List.of();
-    List<ClusterFacts.OutsideFile> outside = List.of();
 
     private FinishedRuns(Scenario scenario, Traffic traffic) {
         this.scenario = scenario;
@@ -54,7 +53,7 @@ public final class FinishedRuns {
                 false,
                 List.of(),
                 false,
-                outside);
+                false);
         FinalResults last = new FinalResults(
                 Notes.NONE,
                 LostWrites.NONE,
@@ -83,7 +82,7 @@ public final class FinishedRuns {
                 new Liveness.Rule(Set.of(Workload.WRITE), Duration.ofSeconds(10), true, Promises.DEFAULT);
         FinishedRun.Circumstances around =
                 new FinishedRun.Circumstances(liveness, Promises.DEFAULT, RunConditions.NONE, List.of(), null, "");
-        return RunRules.judge(
-                new FinishedRun(scenario, RunPolicy.of(scenario), observed, around, List.of(), traffic, interrupted));
+        return RunRules.judge(new FinishedRun(
+                scenario, RunPolicy.of(scenario), observed, around, List.of(), traffic, interrupted, null));
     }
 }

@@ -9,7 +9,6 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.record.Clause;
 import dev.minos.scenario.internal.verdict.Checks;
-import dev.minos.scenario.internal.verdict.ClusterFacts;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.scenario.internal.verdict.Traffic;
 import java.io.IOException;
@@ -54,20 +53,6 @@ final class RunRulesTest {
         assertTrue(run.judged().remarks().contains("badmatch"));
         assertEquals(
                 Clause.Kind.PROCESS_DIED, run.judged().with(Effect.FACT).get(0).kind());
-    }
-
-    @Test
-    void aFileOutsideTheDiskIsNamedAndKeepsTheRunFromPassingIfItHasKeys() {
-        FinishedRuns run = calm();
-        run.outside = List.of(new ClusterFacts.OutsideFile("n1", "pid", false));
-        assertFalse(run.judged().has(Effect.UNTESTED));
-        assertTrue(run.judged().remarks().contains("'pid' of n1"));
-
-        run.outside = List.of(run.outside.get(0), new ClusterFacts.OutsideFile("n2", "log", true));
-        assertEquals(
-                List.of(
-                        "the disk faults cannot reach what is outside the data directory, such as 'log' of n2, with the clients' keys; move that into {data}"),
-                run.judged().sentences(Effect.UNTESTED));
     }
 
     private static FinishedRuns calm() {

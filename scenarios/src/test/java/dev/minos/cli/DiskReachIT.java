@@ -1,0 +1,83 @@
+package dev.minos.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.minos.fault.internal.disk.VolatileDisk;
+import dev.minos.fault.internal.support.Tools;
+import dev.minos.testing.TakesLong;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A store passes a power failure only if its data is where the failure reaches it. */
+final class DiskReachIT {
+    @TempDir
+    private Path directory = Path.of("");
+
+    @ParameterizedTest
+    @TakesLong
+    @CsvSource(delimiter = '|', textBlock = """
+            elsewhere       | 2 | survived
+            home+encoded    | 2 | survived
+            link+encoded    | 2 | survived
+            home+index      | 2 | 'log' of n1
+            founds-once     | 0 | expected
+            buffers+encoded | 0 | expected
+            """)
+    void onlyAStoreWhoseDataTheFaultsReachPasses(String habits, int code, String text) throws Exception {
+        String output = run(habits, code, "outage");
+        assertTrue(output.contains(text), output);
+    }
+
+    @Test
+    @TakesLong
+    void aSuiteMakesTheExperimentOnce() throws Exception {
+        run("plain", 0, "first", "second");
+        // Each scenario starts the node twice, and so does the one experiment.
+        assertEquals(6, Files.readAllLines(directory.resolve("starts")).size());
+    }
+
+    private String run(String habits, int code, String... scenarios) throws Exception {
+        assumeTrue(VolatileDisk.obstacle() == null, VolatileDisk::obstacle);
+        assumeTrue(Tools.find("python3").isPresent(), "python3 is missing");
+        Path store = Path.of(Objects.requireNonNull(getClass().getResource("scattered_store.py"))
+                .toURI());
+        Path system = Files.writeString(directory.resolve("system.yaml"), """
+                name: scattered
+                description: Has files outside its data directory.
+                nodes: 1
+                command: [python3, '%s', '{http}', '{data}', '%s', %s]
+                status: {get: /}
+                requests:
+                  write: {put: '/{key}', body: '{value}', answers: [{status: 200, means: ok}]}
+                  read:
+                    consistent: {get: '/{key}', answers: [{status: 404, means: absent}, {status: 200, means: ok}]}
+                """.formatted(store, directory, habits));
+        List<String> words =
+                new ArrayList<>(List.of("run", "--system", "" + system, "--out", "" + directory.resolve("runs")));
+        for (String name : scenarios) {
+            words.add("" + Files.writeString(directory.resolve(name + ".yaml"), """
+                    name: %s
+                    description: One power failure.
+                    nodes: 1
+                    workload: {keys: 30, clients: [{count: 2, rate: 50, mix: {write: 1, consistent-read: 1}}]}
+                    warm-up: 500ms
+                    plan: ['500ms +200ms unsync-drop n1']
+                    quiet: 1s
+                    expect: {consistent: linearizable}
+                    """.formatted(name)));
+        }
+        try (CommandProcess run = CommandProcess.start(directory, words.toArray(String[]::new))) {
+            assertEquals(code, run.exitCode(), run.output());
+            return run.output().replaceAll("\\s+", " ");
+        }
+    }
+}
