@@ -83,6 +83,11 @@ final class DriverContractIT {
         passes(List.of(new Step(Behaviour.PAUSE, 400), REFUSAL, new Step(Behaviour.ANSWER_LATE, 400), SILENCE));
     }
 
+    @Test
+    void aResponseThatBreaksOffShowsNothing() {
+        passes(List.of(new Step(Behaviour.BREAK_OFF, 0)));
+    }
+
     /** A client must not learn from the store's delays to wait for longer. */
     @Test
     @TakesLong

@@ -21,6 +21,7 @@ final class StandIn implements AutoCloseable {
     private long servesSinceNanos;
     private long recoveredNanos;
     private boolean isDead;
+    private boolean breaksOff;
 
     enum Behaviour {
         SERVE,
@@ -32,13 +33,15 @@ final class StandIn implements AutoCloseable {
         NEVER_ANSWER,
         /** The write takes effect, but the response is a redirect, or a refusal in a protocol without redirects. */
         REDIRECT_AFTER_EFFECT,
+        /** The write takes effect. The response to the next read breaks off, in HTTP after its status line. */
+        BREAK_OFF,
         /** No request gets a response any more. */
         DIE
     }
 
     record Step(Behaviour behaviour, long millis) {}
 
-    /** How a request ends; {@code SERVE}, {@code REFUSE}, {@code NEVER_ANSWER} or {@code REDIRECT_AFTER_EFFECT}. */
+    /** How a request ends; {@code SERVE}, {@code REFUSE}, {@code NEVER_ANSWER}, {@code REDIRECT_AFTER_EFFECT} or {@code BREAK_OFF}. */
     record Response(Behaviour kind, @Nullable String value) {}
 
     /** @param script one step for each write after the first few */
@@ -83,6 +86,10 @@ final class StandIn implements AutoCloseable {
         }
         if (value != null) {
             values.put(key, value);
+            breaksOff |= behaviour == Behaviour.BREAK_OFF;
+        } else if (breaksOff) {
+            breaksOff = false;
+            return new Response(Behaviour.BREAK_OFF, values.get(key));
         }
         return new Response(
                 behaviour == Behaviour.REDIRECT_AFTER_EFFECT ? behaviour : Behaviour.SERVE, values.get(key));

@@ -122,16 +122,27 @@ final class StandInServer implements AutoCloseable {
     }
 
     private static void send(Socket socket, Response response, String text) throws IOException {
-        if (response.kind() != Behaviour.NEVER_ANSWER) {
+        if (response.kind() == Behaviour.BREAK_OFF) {
+            int end = text.contains("|") ? text.indexOf('|') + 1 : text.length() / 2;
+            socket.getOutputStream()
+                    .write(text.substring(0, end).replace("|", "\r\n").getBytes(UTF_8));
+            socket.close();
+        } else if (response.kind() != Behaviour.NEVER_ANSWER) {
             socket.getOutputStream().write(text.replace("|", "\r\n").getBytes(UTF_8));
         }
     }
 
+    /** Each read is first redirected to a location that has only a query. */
     private void http(Socket socket) throws IOException, InterruptedException {
         BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
-            if (line.endsWith(" HTTP/1.1")) {
-                String path = line.split(" ", -1)[1];
+            if (line.startsWith("GET ") && !line.contains("?")) {
+                send(
+                        socket,
+                        new Response(Behaviour.SERVE, null),
+                        "HTTP/1.1 307 Moved|Location: ?a|Content-Length: 0||");
+            } else if (line.endsWith(" HTTP/1.1")) {
+                String path = line.split(" ", -1)[1].replace("?a", "");
                 String[] parts = path.split("/", -1);
                 Response response = store.serve(parts[1], parts.length > 2 ? parts[2] : null);
                 String status = switch (response.kind()) {
@@ -209,7 +220,9 @@ final class StandInServer implements AutoCloseable {
             }
             Code code =
                     response.kind() != Behaviour.SERVE ? Code.NOAUTH : response.value() == null ? Code.NONODE : Code.OK;
-            if (response.kind() != Behaviour.NEVER_ANSWER) {
+            if (response.kind() == Behaviour.BREAK_OFF) {
+                send(socket, response, "\0\0\0@half");
+            } else if (response.kind() != Behaviour.NEVER_ANSWER) {
                 frame(socket, new ReplyHeader(xid, 0, code.intValue()), body);
             }
         }

@@ -1,7 +1,9 @@
 package dev.minos.drivers.driver;
 
 import dev.minos.system.internal.host.SocketRoute;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.net.ConnectException;
@@ -29,7 +31,9 @@ import org.apache.hc.core5.http.NoHttpResponseException;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnectionFactory;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.SessionInputBuffer;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.apache.hc.core5.io.CloseMode;
@@ -49,8 +53,11 @@ public final class HttpExchange implements AutoCloseable {
     private final Sockets sockets;
     private final @Nullable SSLContext tls;
     private final HttpRequestExecutor executor = new HttpRequestExecutor();
-    private final DefaultBHttpClientConnectionFactory connections = new DefaultBHttpClientConnectionFactory();
+    private final DefaultBHttpClientConnectionFactory connections = DefaultBHttpClientConnectionFactory.builder()
+            .responseParserFactory(config -> new WholeHeads())
+            .build();
     private @Nullable DefaultBHttpClientConnection connection;
+    private @Nullable String authorization;
     private long usedNanos;
     private volatile @Nullable Socket latestSocket;
     private volatile boolean isAborted;
@@ -80,10 +87,38 @@ public final class HttpExchange implements AutoCloseable {
         this.tls = tls;
     }
 
+    /** Sends this {@code Authorization} with every request. */
+    public HttpExchange authorized(String credentials) {
+        authorization = credentials;
+        return this;
+    }
+
+    /** The library takes the end of the connection for the end of the headers, although the response is incomplete. */
+    private static final class WholeHeads extends DefaultHttpResponseParser {
+        @Override
+        public ClassicHttpResponse parse(SessionInputBuffer buffer, InputStream in) throws IOException, HttpException {
+            return super.parse(buffer, new FilterInputStream(in) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    int count = super.read(bytes, offset, length);
+                    if (count < 0) {
+                        throw new NoHttpResponseException("the connection ended before the headers did");
+                    }
+                    return count;
+                }
+            });
+        }
+    }
+
     /** A status, the body as it came, and the headers by their names in lower case. */
     public record Answer(int status, String body, Map<String, String> headers) {
         public Answer {
             headers = Map.copyOf(headers);
+        }
+
+        /** Whether only the end of the connection ended the body, so that it may be incomplete (RFC 9112, 6.3). */
+        public boolean endsWithConnection() {
+            return status != 204 && !headers.containsKey("content-length") && !headers.containsKey("transfer-encoding");
         }
 
         /** Where a redirect points to. */
@@ -165,7 +200,10 @@ public final class HttpExchange implements AutoCloseable {
     private ClassicHttpResponse execute(
             ClassicHttpRequest request, DefaultBHttpClientConnection open, HttpCoreContext context)
             throws IOException, HttpException {
-        request.setHeader("Host", address.getHostString() + ":" + address.getPort());
+        request.setHeader("Host", authority(address));
+        if (authorization != null) {
+            request.setHeader("Authorization", authorization);
+        }
         HttpEntity sent = request.getEntity();
         if (sent != null) {
             request.setHeader("Content-Length", Long.toString(sent.getContentLength()));
@@ -247,6 +285,12 @@ public final class HttpExchange implements AutoCloseable {
             }
         }
         return headers;
+    }
+
+    /** Host and port as a URL has them, with an IPv6 address in brackets. */
+    public static String authority(InetSocketAddress address) {
+        String host = address.getHostString();
+        return (host.contains(":") ? "[" + host.replaceAll("[\\[\\]]|%.*", "") + "]" : host) + ":" + address.getPort();
     }
 
     /** Why there was no response, in a few words. */

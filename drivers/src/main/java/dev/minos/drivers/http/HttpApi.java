@@ -28,7 +28,7 @@ public record HttpApi(@Nullable SSLContext tls, @Nullable Status status, Request
     }
 
     public String url(InetSocketAddress node, String path) {
-        return (tls == null ? "http://" : "https://") + node.getHostString() + ":" + node.getPort() + path;
+        return (tls == null ? "http://" : "https://") + HttpExchange.authority(node) + path;
     }
 
     /**

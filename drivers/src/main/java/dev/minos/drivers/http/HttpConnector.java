@@ -118,7 +118,7 @@ final class HttpConnector implements Connector {
                 HttpExchange.Answer answer = exchange.send(ask.request(next.path(), values));
                 ResponseRule rule = ask.ruleFor(answer, Body.of(answer, values));
                 boolean isRuled = rule != null && rule.means() == ResponseRule.Meaning.REDIRECT;
-                Redirect redirect = Redirect.of(answer, next.target(), isRuled ? rule : null, nodes::resolve);
+                Redirect redirect = Redirect.of(answer, next, isRuled ? rule : null, nodes::resolve);
                 if (redirect == null && ask.isDone(answer, values)) {
                     return;
                 }

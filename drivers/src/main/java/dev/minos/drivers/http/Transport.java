@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class Transport implements AutoCloseable {
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
     private @Nullable UnexplainedTally unexplained;
     private BiFunction<String, Integer, InetSocketAddress> resolver = InetSocketAddress::new;
+    private Predicate<String> isRunning = node -> true;
 
     Transport(HttpApi api, Map<String, InetSocketAddress> nodes, String home, Duration timeout) {
         this.api = api;
@@ -42,6 +44,7 @@ final class Transport implements AutoCloseable {
 
     void resolveWith(Nodes cluster) {
         resolver = cluster::resolve;
+        isRunning = cluster::isRunning;
     }
 
     Duration timeout() {
@@ -143,9 +146,12 @@ final class Transport implements AutoCloseable {
             } catch (IOException e) {
                 return unanswered(hop, lost(request, HttpExchange.reason(e)));
             }
+            if (answer.endsWithConnection() && !isRunning.test(nameOf(hop.target()))) {
+                return unanswered(hop, lost(request, "connection closed"));
+            }
             Body body = Body.of(answer, hop.values());
             ResponseRule rule = hop.ask().ruleFor(answer, body);
-            Redirect redirect = Redirect.of(answer, hop.target(), rule, resolver);
+            Redirect redirect = Redirect.of(answer, new Redirect(hop.target(), hop.path()), rule, resolver);
             if (redirect == null) {
                 String version = rule == null ? null : rule.versionText(answer, body);
                 Exchange.Response response = new Exchange.Response(answer.status(), answer.body(), version);
