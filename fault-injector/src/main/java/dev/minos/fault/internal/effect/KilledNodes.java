@@ -74,7 +74,7 @@ public final class KilledNodes {
                     served.add(node);
                 }
                 return served.contains(node)
-                        || !process.isAlive()
+                        || Supervisor.staysDown(cluster, node)
                         || (!process.isDamaged() && ProcessEffect.isHindered(cluster, node));
             });
             facts.put(node, process.describe() + (settled ? "" : ", not up"));

@@ -277,14 +277,15 @@ public final class ProcessEffect extends NodeEffect {
      */
     private void awaitUp(String node) {
         NodeProcess process = cluster.process(node);
-        BooleanSupplier hasSettled = () -> !process.isAlive() || isHindered(cluster, node) || takesPart(node);
+        BooleanSupplier hasSettled =
+                () -> Supervisor.staysDown(cluster, node) || isHindered(cluster, node) || takesPart(node);
         boolean wasAlone = !deadline.hasFaultsBeside(this);
         boolean settled = verb == ProcessFault.Verb.WIPE
                 ? deadline.await(this, hasSettled, RaftEffect.JOIN_PATIENCE)
                 : await(hasSettled);
         // An exit is recorded a moment after it has happened.
         if (!process.isAlive() && Waiting.until(process::wasEnded, TELLING)) {
-            notes.put(node, process.endedByItself() ? "exited because of another fault" : "was killed again meanwhile");
+            notes.put(node, process.endedByItself() ? "exited again, which is no crash" : "was killed again meanwhile");
             cameUp.add(node);
         } else if (process.isAlive()
                 && (settled || !wasAlone || deadline.hasFaultsBeside(this) || isBrokenBeside(cluster, node))) {

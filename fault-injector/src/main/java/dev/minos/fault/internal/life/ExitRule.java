@@ -56,6 +56,7 @@ public final class ExitRule {
     private boolean hasWritten;
     private boolean isRestarting;
     private boolean isJoining;
+    private boolean hasRefused;
     private boolean isDamaged;
     private boolean startedDamaged;
 
@@ -151,6 +152,13 @@ public final class ExitRule {
                 .orElse(Judgement.CRASH);
     }
 
+    /** The faults after which the node has yet to serve normally, once these events have happened. */
+    public static List<ProcessEvent> recentFaults(List<ProcessEvent> events) {
+        ExitRule rule = new ExitRule();
+        events.forEach(rule::apply);
+        return rule.faults.values().stream().map(fault -> fault.cause).toList();
+    }
+
     /** The lines of a process that cannot reach its peers are excused only if it does give up. */
     private static boolean hasExcusedExitAfter(List<ProcessEvent> events, long endByte) {
         return ofExits(events).entrySet().stream()
@@ -171,6 +179,9 @@ public final class ExitRule {
         }
         if (requestedCodes.contains(code) || requestedCodes.contains(ProcessEvent.ANY_CODE)) {
             return Judgement.REQUESTED;
+        }
+        if (hasRefused) {
+            return Judgement.excused("on a start, as 'log.allow' permits");
         }
         Optional<Judgement> peers = missingPeers().filter(excuse -> !(excuse.isLate && isJoining));
         return injectedError()
@@ -210,6 +221,7 @@ public final class ExitRule {
             }
             case DAMAGED, REPAIRED -> isDamaged = event.kind() == Kind.DAMAGED;
             case JOINING -> isJoining = true;
+            case REFUSED -> hasRefused = true;
             case CUT_OFF -> {
                 matters = isRestarting && (cutOffBy == null || reconnection != null);
                 if (matters) {
@@ -244,6 +256,7 @@ public final class ExitRule {
         error = null;
         cutOffBy = null;
         isJoining = false;
+        hasRefused = false;
         isRestarting = hasRun;
         hasRun = true;
         hasWritten = false;
@@ -269,6 +282,14 @@ public final class ExitRule {
     /** Whether a sign of service could change a judgement. */
     boolean awaitsService() {
         return isRestarting || error != null || !faults.isEmpty();
+    }
+
+    boolean isRestarting() {
+        return isRestarting;
+    }
+
+    boolean hasRefused() {
+        return hasRefused;
     }
 
     boolean hasMetError() {

@@ -24,6 +24,8 @@ public record ProcessEvent(Kind kind, long nanos, long logBytes, int number, Str
         REPAIRED,
         /** The process is a new member that has not joined yet. */
         JOINING,
+        /** The process has exited during a restart, for a reason that the store's description allows. */
+        REFUSED,
         /** A fault keeps the process from its peers. */
         CUT_OFF,
         /** No fault keeps it from its peers any more. */

@@ -38,6 +38,7 @@ public final class ProcessLog {
     private volatile long startedNanos = System.nanoTime();
     private volatile BooleanSupplier isJoining = () -> false;
     private volatile boolean mayGiveUp = true;
+    private volatile Refusals refusals = (file, soFar) -> false;
 
     /** Counts the injected errors that the node has met. */
     public interface ErrorCount {
@@ -45,6 +46,12 @@ public final class ProcessLog {
         ErrorCount UNSEEN = System::nanoTime;
 
         long get() throws IOException;
+    }
+
+    /** Recognizes a process that has refused to start, and expects to be started again. */
+    public interface Refusals {
+        /** Whether the log ends with a reason that the store's description allows after these events. */
+        boolean ends(Path log, List<ProcessEvent> events);
     }
 
     public ProcessLog(Path log) {
@@ -101,6 +108,13 @@ public final class ProcessLog {
                 if (exit == null) {
                     if (isJoining.getAsBoolean()) {
                         add(Kind.JOINING, 0, "");
+                    }
+                    refresh();
+                    if (rule.isRestarting()
+                            && rule.ofExit(code).isCrash()
+                            && !ExitRule.isFatal(code)
+                            && refusals.ends(log, events)) {
+                        add(Kind.REFUSED, 0, "");
                     }
                     add(Kind.EXITED, code, "");
                     exit = rule.ofExit(code);
@@ -180,6 +194,14 @@ public final class ProcessLog {
     /** The condition must not block. */
     public void joinsWhile(BooleanSupplier condition) {
         isJoining = condition;
+    }
+
+    void recognize(Refusals ofStore) {
+        refusals = ofStore;
+    }
+
+    synchronized boolean hasRefused() {
+        return rule.hasRefused();
     }
 
     /** Declares that the node must wait for its peers, so that their absence excuses nothing. */

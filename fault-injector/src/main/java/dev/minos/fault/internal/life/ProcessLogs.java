@@ -43,6 +43,11 @@ public final class ProcessLogs {
         cluster.nodes().forEach(node -> logs.put(node, logOf.apply(node)));
     }
 
+    /** To be called once the supervisor has started. */
+    public void recognize(ProcessLog.Refusals refusals) {
+        logs.values().forEach(log -> log.recognize(refusals));
+    }
+
     void refresh() {
         logs.values().forEach(ProcessLog::refresh);
     }

@@ -39,6 +39,9 @@ public final class Supervisor implements AutoCloseable {
 
     private static final Duration JOINED = Duration.ofSeconds(60);
 
+    /** An exit is recorded a moment after it has happened. */
+    private static final Duration TELLING = Duration.ofMillis(300);
+
     private final Cluster cluster;
     private final ProcessLogs logs;
     private final Map<String, NodeProcess> processes = new ConcurrentHashMap<>();
@@ -210,6 +213,30 @@ public final class Supervisor implements AutoCloseable {
                 Optional.ofNullable(stepsOf(cluster, node)).ifPresent(DiskSteps::restarted);
                 process.start();
             }
+        }
+    }
+
+    /**
+     * Whether a node that a fault has restarted is down to stay. One that has refused to start is started again, since the
+     * fault still keeps the supervisor from that.
+     */
+    public static boolean staysDown(Cluster cluster, String node) {
+        NodeProcess process = cluster.process(node);
+        if (process.isAlive()) {
+            return false;
+        }
+        ProcessLog log = process.lives();
+        if (!Waiting.until(() -> process.isAlive() || process.wasEnded(), TELLING) || !log.hasRefused()) {
+            return !process.isAlive();
+        }
+        try {
+            if (log.sinceStart().compareTo(BACK_OFF) > 0) {
+                startUnlessAlive(cluster, node);
+            }
+            return false;
+        } catch (IOException e) {
+            // The supervisor tries again, and reports that.
+            return true;
         }
     }
 

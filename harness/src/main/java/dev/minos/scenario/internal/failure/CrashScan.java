@@ -11,7 +11,9 @@ import dev.minos.scenario.internal.status.LogTemplates;
 import dev.minos.scenario.internal.verdict.Note;
 import dev.minos.scenario.internal.verdict.Note.Effect;
 import dev.minos.system.LogRules;
+import dev.minos.system.internal.crash.CrashReader;
 import dev.minos.system.internal.crash.CrashReport;
+import dev.minos.system.internal.crash.TraceFormat;
 import dev.minos.system.internal.host.NodeOutput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,6 +70,21 @@ public final class CrashScan {
 
     private record Exit(String node, ProcessEvent event) implements Place {}
 
+    /** Whether the last reason that the latest process has logged is one that the rules allow after these events. */
+    public static boolean endsWithAllowedLine(Path log, LogRules rules, List<ProcessEvent> events) {
+        LogRules ofAnyLine = rules.with(List.of(Pattern.compile("")), List.of());
+        List<ProcessEvent> faults = ExitRule.recentFaults(events);
+        try {
+            return !rules.allowed().isEmpty()
+                    && ProcessCrashes.atEnd(new NodeOutput(log.resolveSibling("")), rules, events, events.size())
+                            .reader()
+                            .endsWith(line -> !ofAnyLine.isCrash(line, Set.of(), Set.of())
+                                    || faults.stream().anyMatch(fault -> allows(ofAnyLine, line, fault)));
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /** Leaves out the start of a node's log, which has been judged. */
     public void skip(String node, long bytes) {
         skipped.put(node, bytes);
@@ -76,7 +93,7 @@ public final class CrashScan {
     /** A clause for the lines of each node that had the same excuse. */
     public List<String> excused() {
         List<String> clauses = new ArrayList<>();
-        excused.forEach((key, lines) -> clauses.add(key.get(0) + " logged a failure " + key.get(1) + " (line "
+        excused.forEach((key, lines) -> clauses.add(key.get(0) + " logged " + key.get(1) + " (line "
                 + lines.firstKey() + (lines.size() == 1 ? "" : " and " + (lines.size() - 1) + " more") + ": "
                 + lines.get(lines.firstKey()) + ")"));
         return clauses;
@@ -139,7 +156,7 @@ public final class CrashScan {
                         .count();
         boolean isQuoted = !report.message().isEmpty()
                 && !last.contains(ProcessGroup.NOTE)
-                && (report.isSpecific() || !report.message().endsWith(last));
+                && (report.isSpecific() || !report.message().endsWith(last) || !CrashReader.givesReason(last));
         String sentence = "node " + node + " crashed with exit code " + code + " (the end of its log: "
                 + quoted(isQuoted ? report.message() : last) + ")"
                 + (ordinal > 1 ? ", its exit number " + ordinal + " with that code" : "");
@@ -185,6 +202,12 @@ public final class CrashScan {
         for (CrashReport report : process.reader().logged()) {
             process.linesOf(report).stream()
                     .filter(line -> lines.isUnexcused(line) && !excuses(judge(rules, line, all), report))
+                    .filter(line -> !needsExit(line)
+                            || crashAfter(line, all)
+                                    .filter(exit -> process.reader()
+                                            .ofExit(exit.number())
+                                            .equals(report))
+                                    .isPresent())
                     .findFirst()
                     .ifPresent(line -> byKey.computeIfAbsent(ProcessCrashes.key(report), key -> new ArrayList<>())
                             .add(new Occurrence(process, report, line)));
@@ -272,19 +295,37 @@ public final class CrashScan {
     /** A late excuse depends on the whole message, so its line is kept. */
     private boolean isUnexcused(String node, LogLine line, List<ProcessEvent> all) {
         Judgement judgement = judge(rules, line, all);
-        if (judgement.isCrash() || judgement.isLate()) {
+        boolean isMention = needsExit(line) && crashAfter(line, all).isEmpty();
+        if (!isMention && (judgement.isCrash() || judgement.isLate())) {
             return true;
         }
-        excused.computeIfAbsent(List.of(node, judgement.excuse()), none -> new TreeMap<>())
-                .put(line.number(), quoted(line.plain()));
+        String what = isMention ? "the words 'out of memory' without a crash" : "a failure " + judgement.excuse();
+        excused.computeIfAbsent(List.of(node, what), none -> new TreeMap<>()).put(line.number(), quoted(line.plain()));
         return false;
     }
 
+    private boolean needsExit(LogLine line) {
+        return rules.crashes().stream()
+                .filter(pattern -> pattern.matcher(line.text()).find())
+                .allMatch(TraceFormat::needsExit);
+    }
+
+    /** The exit of the process that logged the line, if that was a crash. */
+    private static Optional<ProcessEvent> crashAfter(LogLine line, List<ProcessEvent> all) {
+        return ExitRule.ofExits(all).entrySet().stream()
+                .filter(exit -> exit.getKey().logBytes() >= line.endByte())
+                .findFirst()
+                .filter(exit -> exit.getValue().isCrash())
+                .map(Map.Entry::getKey);
+    }
+
     private static Judgement judge(LogRules rules, LogLine line, List<ProcessEvent> all) {
-        return ExitRule.ofLine(all, line.text(), line.endByte(), fault -> {
-            Set<String> verb = Set.of(FaultKind.verbOf(fault.fault()));
-            return !rules.isCrash(line.text(), verb, fault.kind() == ProcessEvent.Kind.FAULT_HERE ? verb : Set.of());
-        });
+        return ExitRule.ofLine(all, line.text(), line.endByte(), fault -> allows(rules, line.text(), fault));
+    }
+
+    private static boolean allows(LogRules rules, String line, ProcessEvent fault) {
+        Set<String> verb = Set.of(FaultKind.verbOf(fault.fault()));
+        return !rules.isCrash(line, verb, fault.kind() == ProcessEvent.Kind.FAULT_HERE ? verb : Set.of());
     }
 
     private NodeOutput log(String node) {

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.fault.internal.life.ExitRule;
 import dev.minos.fault.internal.life.ProcessEvent;
 import dev.minos.fault.internal.life.Supervisor;
+import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.file.SampleFile;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.reuse.ClusterLease;
 import dev.minos.scenario.internal.verdict.FaultTimeline;
+import dev.minos.system.LogRules;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
@@ -66,6 +68,8 @@ final class RunProcesses implements AutoCloseable {
                     node -> lease == null
                             ? run.directory().nodes().resolve(node).resolve("node.log")
                             : lease.log(node));
+            LogRules rules = system.logRules();
+            supervisor.logs().recognize((log, events) -> CrashScan.endsWithAllowedLine(log, rules, events));
         }
         supervisor.allow(run.scenario().timing().settleWithin());
     }

@@ -95,6 +95,27 @@ public final class CrashReader {
         return report.to();
     }
 
+    /** Whether the line is more than a frame, a signal, a heading or a farewell. */
+    public static boolean givesReason(String line) {
+        return Passage.givesReason(line);
+    }
+
+    /** Whether the log ends with such a line, apart from its stack trace, routine lines and a farewell. */
+    public boolean endsWith(Predicate<String> reason) {
+        for (int i = log.size() - 1; i >= 0; i--) {
+            String line = log.get(i);
+            boolean isOfTrace = StackTrace.isIndented(line)
+                    || line.matches("\\W*|Caused by: .*")
+                    || TraceFormat.frameAt(table, log, i).isPresent();
+            if (reason.test(line)) {
+                return true;
+            } else if (!isOfTrace && !LastWords.isRoutine(line) && (LastWords.isError(line) || givesReason(line))) {
+                return false;
+            }
+        }
+        return false;
+    }
+
     /** The crashes that crash lines announce, whether or not the process survived them. */
     public List<CrashReport> logged() {
         return List.copyOf(logged);

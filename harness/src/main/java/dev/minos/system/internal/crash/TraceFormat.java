@@ -37,7 +37,7 @@ public enum TraceFormat {
             "[ |]+File \"(?<file>.+)\", line (?<line>\\d+)(?:,? in )?(?<function>.*)",
             "/lib(64)?/python[\\d.]+/(?!\\w+-packages)|\"<frozen "),
     NODE_JS(
-            List.of(),
+            List.of("^FATAL ERROR: .* out of memory"),
             "\\h+at (?:async )?(?:(?<function>.+?) \\()?(?<file>.+?):(?<line>\\d+):\\d+",
             "[ (](node:|ext:|internal/)"),
     RUBY(
@@ -65,7 +65,7 @@ public enum TraceFormat {
     NATIVE(
             List.of(
                     Signal.REPORT,
-                    "out of memory(?<=\\bout of memory)\\b",
+                    Lines.OUT_OF_MEMORY,
                     ": Assertion `.*' failed\\.",
                     "^terminate called ",
                     " crashed by signal: \\d",
@@ -77,6 +77,7 @@ public enum TraceFormat {
     /** Reports after which a process goes on. A constant of the enum cannot use its static fields. */
     private static final class Lines {
         static final String RACE = "WARNING: ThreadSanitizer: .*\\(pid=\\d+\\)";
+        static final String OUT_OF_MEMORY = "out of memory(?<=\\bout of memory)\\b";
         static final String GO_RACE = "WARNING: DATA RACE$";
         static final String UNDEFINED_BEHAVIOR = "(^[^\\s:]++|\\.(c|cc|cpp|cxx|h|hh|hpp)):\\d+:\\d+: runtime error: ";
     }
@@ -124,6 +125,11 @@ public enum TraceFormat {
         return Arrays.stream(values())
                 .flatMap(format -> format.crashLines.stream())
                 .toList();
+    }
+
+    /** Whether a healthy program may log what this pattern matches, so that it counts only if it explains an exit. */
+    public static boolean needsExit(Pattern crashLine) {
+        return crashLine.pattern().equals(Lines.OUT_OF_MEMORY);
     }
 
     boolean announces(String line) {

@@ -182,6 +182,38 @@ final class CrashScanTest {
                 .anyMatch(kind -> kind.key().equals("failure/a log reports more crashes than were read")));
     }
 
+    @Test
+    void theWordsOutOfMemoryAreACrashOnlyIfTheyExplainAnExit() throws IOException {
+        log("n1", "policy when out of memory: refuse", "serving");
+        CrashScan serving = scan("n1");
+        assertEquals(Map.of(), serving.crashes(List.of("n1")));
+        assertTrue(serving.excused().get(0).contains("policy when out of memory"));
+
+        log("n1", "policy when out of memory: refuse", "serving", "panic: no such table");
+        assertEquals(List.of("crashed/panic: no such table"), keysAfterExit());
+
+        log("n1", "serving", "cannot grow the table: out of memory");
+        assertEquals(List.of("last-words/cannot grow the table: out of memory"), keysAfterExit());
+    }
+
+    private List<String> keysAfterExit() throws IOException {
+        ProcessEvent exit = new ProcessEvent(Kind.EXITED, 0, Files.size(nodes.resolve("n1/node.log")), 2, "");
+        return new CrashScan(nodes, RULES, node -> List.of(exit))
+                .crashes(List.of("n1")).values().stream().map(Note::symptom).toList();
+    }
+
+    @Test
+    void aCrashThatEndsWithAFrameIsQuotedFromTheStartOfItsPassage() throws IOException {
+        log("n1", "panicked at src/a.rs:4:9:", "the file is cut", "", "Stack:", "   0: <unknown>", "  29: <unknown>");
+
+        Note crash = scan("n1").ended("n1", 134).get(0);
+
+        assertTrue(crash.sentence().contains("panicked at src/a.rs:4:9: | the file is cut"), crash::sentence);
+        assertEquals(
+                "last-words/code 134 (SIGABRT): panicked at # | the file is cut | Stack: | # <unknown> | # <unknown> @ a.rs:4",
+                crash.symptom());
+    }
+
     private CrashScan scan(String hit, String... verbs) {
         return new CrashScan(
                 nodes, RULES, node -> faults(node.equals(hit) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE, verbs));
