@@ -4,7 +4,10 @@ import dev.minos.drivers.maelstrom.NodeProgram;
 import dev.minos.fault.AdminFault;
 import dev.minos.fault.Fault;
 import dev.minos.fault.LinkFault;
+import dev.minos.fault.internal.language.FaultKind;
 import dev.minos.fault.internal.language.Trigger;
+import dev.minos.fault.internal.machine.FaultRow;
+import dev.minos.fault.internal.machine.Machine;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.file.ScenarioBuilder;
 import dev.minos.scenario.internal.reuse.Systems;
@@ -19,8 +22,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,9 +123,26 @@ public record SearchedPlace(Place place, Systems systems, List<Integer> sizes, S
 
     @Override
     public @Nullable String obstacle(Fault fault) {
+        String ofNetwork = place.needsNamespaces() ? OnlyProxies.REASONS.get(FaultKind.of(fault)) : null;
+        if (ofNetwork != null) {
+            return ofNetwork + ", and this system has 'network: namespace'";
+        }
         return carriesMessages() && fault instanceof LinkFault link && !NodeProgram.bears(link.trouble())
                 ? "Maelstrom programs exchange whole messages, without connections"
                 : FaultSupport.obstacle(fault, capabilities());
+    }
+
+    /** The faults that work on this machine, but not in namespaces. The machine is examined at the first use. */
+    private static final class OnlyProxies {
+        static final Map<FaultKind, String> REASONS = Machine.faults().stream()
+                .filter(row -> row.ability(FaultRow.Place.PROXY).isThere()
+                        && !row.ability(FaultRow.Place.NAMESPACE).isThere())
+                .collect(Collectors.toMap(
+                        row -> FaultKind.of(row.fault()),
+                        row -> String.valueOf(
+                                        row.ability(FaultRow.Place.NAMESPACE).missing())
+                                .replaceFirst(": --network.*", ""),
+                        (first, second) -> first));
     }
 
     @Override

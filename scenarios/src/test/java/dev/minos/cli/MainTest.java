@@ -98,6 +98,7 @@ final class MainTest {
             delimiter = '|',
             value = {
                 "list           | etcd +(not )?installed",
+                "list suites    | standard +\\w+.*",
                 "list scenarios | swizzle +\\w+ .*",
                 "list systems   | rqlite +(not )?installed +rqlited .*",
                 "list workloads | mix: +hold, overstay, MODE-read",

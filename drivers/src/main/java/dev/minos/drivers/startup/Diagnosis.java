@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a cluster is not ready.
  *
- * @param location file and line of the rule that is not met
+ * @param location file and line of the rule that is not met; empty if the file is not in doubt
  * @param shown the response that shows it
  * @param grace how long it must persist to count as a mistake in the file; null if a slow start can explain it
  */
@@ -21,6 +21,6 @@ record Diagnosis(
     static final Duration LIKELY = Duration.ofSeconds(10);
 
     String text() {
-        return location + ": " + sentence + "\n" + shown.text();
+        return (location.isEmpty() ? "" : location + ": ") + sentence + "\n" + shown.text();
     }
 }

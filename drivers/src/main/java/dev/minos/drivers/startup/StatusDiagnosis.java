@@ -61,6 +61,16 @@ record StatusDiagnosis(StatusRules rules, List<StatusResponse> responses) {
 
     private Diagnosis notOk(StatusResponse one) {
         Exchange.Response response = one.response();
+        if (responses.stream()
+                .anyMatch(other ->
+                        other.response().status() == 200 || (other.response().arrived() && !response.arrived()))) {
+            return new Diagnosis(
+                    "",
+                    "Other nodes answer the status request, but this one "
+                            + (response.arrived() ? "refuses it." : "does not."),
+                    one,
+                    null);
+        }
         if (!response.arrived()) {
             return diagnosis(
                     StatusRules.REQUEST,

@@ -101,6 +101,18 @@ final class StartupWatchTest {
                 "", watch("/me", "/leader", null).explain(responses(200, "{\"me\":\"n#\",\"leader\":\"n2\"}", "/me")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 200", "0, 503", "500, 200"})
+    void theFileIsNotBlamedForOneNodeIfOthersAnswer(int own, int others) {
+        List<StatusResponse> responses = List.of(
+                responses(others, "busy", null).get(0),
+                responses(own, "timeout", null).get(1));
+
+        String explanation = watch(null, null, null).explain(responses);
+
+        assertTrue(explanation.contains("http://n2:80") && !explanation.contains("s.yaml"), explanation);
+    }
+
     private static StartupWatch watch(@Nullable String id, @Nullable String leader, @Nullable String where) {
         Map<String, String> conditions =
                 where == null ? Map.of() : Map.of(where.split("=", -1)[0], where.split("=", -1)[1]);

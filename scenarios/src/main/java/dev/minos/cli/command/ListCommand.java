@@ -35,6 +35,11 @@ final class ListCommand implements Runnable {
         out.println("Details: minos list scenarios | systems | workloads | faults");
     }
 
+    @Command(mixinStandardHelpOptions = true, description = "List the built-in suites.")
+    void suites() {
+        CatalogueListing.overview(out());
+    }
+
     @Command(mixinStandardHelpOptions = true, description = "List the built-in scenarios and their suites.")
     void scenarios() {
         CatalogueListing.details(out());

@@ -20,9 +20,9 @@ public final class FindingText {
 
     private FindingText() {}
 
-    /** The log of a crash has its message, so the title then leaves that out. */
+    /** The log of a crash has its message, so the title leaves that out, unless it is not clear which lines those are. */
     public static String title(Entry.Finding finding) {
-        return finding.details().trace().isEmpty()
+        return finding.details().trace().isEmpty() || Identity.is(CrashKey.LAST_WORDS, finding.key())
                 ? finding.description()
                 : finding.description().split(": ", 2)[0];
     }

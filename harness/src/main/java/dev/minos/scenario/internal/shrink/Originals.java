@@ -163,6 +163,10 @@ record Originals(
                 candidate.endsWithPlan() ? Timing.AS_PLANNED : candidate.time().isZero() ? SHORTEST : candidate.time();
         return ScenarioBuilder.of(scenario, draft -> {
             draft.name = name;
+            if (!candidate.plan().lines().equals(scenario.plan().lines())) {
+                // The original's description may tell of faults that are gone.
+                draft.description = "Derived from a failed run of " + scenario.name() + ".";
+            }
             draft.plan = candidate.plan();
             draft.rounds = candidate.rounds();
             draft.setPhases(timing.warmUp(), time);

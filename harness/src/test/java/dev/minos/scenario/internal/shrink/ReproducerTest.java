@@ -1,7 +1,9 @@
 package dev.minos.scenario.internal.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.internal.run.Progress;
 import dev.minos.scenario.internal.run.ScenarioRun;
@@ -49,5 +51,23 @@ final class ReproducerTest {
                 reproducer.shrink(new Reproducer.Budget(Duration.ZERO, Reproducer.Budget.NO_TIME_LIMIT, 3, 10));
 
         assertEquals(new Rate(1, 0, 1), result.rate());
+    }
+
+    @Test
+    void aScenarioWithOtherFaultsLosesItsDescription() {
+        Scenario paused = ScenarioFile.parse("paused.yaml", """
+                name: paused
+                description: The node is frozen.
+                nodes: 1
+                workload: {keys: 1, clients: [{count: 1, rate: 20, mix: {write: 1, consistent-read: 1}}]}
+                plan: ['1s +1s pause n1']
+                expect: {consistent: linearizable}
+                """);
+        Originals originals = FaultsOnly.of(paused, 1);
+        Candidate all = Originals.faults(paused);
+
+        assertEquals(paused.description(), originals.with("same", all).description());
+        assertFalse(
+                originals.with("none", all.keeping(step -> false)).description().contains("frozen"));
     }
 }
