@@ -133,7 +133,7 @@ final class ArchitectureTest {
                             "system.internal.spi",
                             "yaml.internal")),
             entry("kv-client", Set.of("kv.client.internal.sse")),
-            entry("kv-node", Set.of("kv", "kv.http", "kv.pem", "kv.raft", "kv.store")),
+            entry("kv-node", Set.of("kv", "kv.http", "kv.pem", "kv.raft", "kv.security", "kv.store")),
             entry("report", Set.of("report.internal.history", "report.internal.html", "report.internal.timeline")),
             entry("scenarios", Set.of("cli.command", "testbed", "testbed.builtin")),
             entry("search", Set.of("search", "search.finding", "search.generate", "search.strategy")));

@@ -150,6 +150,16 @@ final class HostsRunIT {
             await(() -> !run.process().isAlive() || hasFault());
             assertTrue(run.process().isAlive(), run::output);
             assertTrue(nodes().size() >= 3, () -> nodes().toString());
+            // ProcessHandle cuts a long command line.
+            List<String> commands = ProcessHandle.allProcesses()
+                    .map(process -> read(Path.of("/proc/" + process.pid() + "/cmdline")))
+                    .filter(line -> line.contains("--peers") && line.contains(hosts.toString()))
+                    .toList();
+            assertTrue(
+                    commands.size() >= 3
+                            && commands.stream()
+                                    .allMatch(line -> line.contains("--tokens") && !line.contains("--insecure")),
+                    commands::toString);
             run.process().destroyForcibly();
             assertTrue(run.process().waitFor(30, TimeUnit.SECONDS));
         }

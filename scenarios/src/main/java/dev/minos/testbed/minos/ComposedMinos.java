@@ -38,14 +38,14 @@ public final class ComposedMinos extends ComposeSystem implements ExactWorkloads
     protected void whileNotReady() throws IOException {
         for (String node : nodes()) {
             if (isRunning(node)) {
-                founding.send(node, address(node));
+                founding.send(node, address(node), NodeAccess.OPEN);
             }
         }
     }
 
     @Override
     protected NodeStatus ask(String node) throws IOException {
-        NodeStatus own = StatusProbe.ask(node, address(node));
+        NodeStatus own = StatusProbe.ask(node, address(node), NodeAccess.OPEN);
         String id = own.leader();
         if (id != null && own.leads()) {
             nodesById.put(id, node);
@@ -82,11 +82,11 @@ public final class ComposedMinos extends ComposeSystem implements ExactWorkloads
 
     @Override
     public SystemClient client(String node, Duration timeout) {
-        return new MinosClient(node, address(node), timeout, this::resolve);
+        return new MinosClient(node, address(node), timeout, this::resolve, NodeAccess.OPEN);
     }
 
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-        return MinosEvents.open(address(node), prefix, cursor, patience);
+        return MinosEvents.open(NodeAccess.OPEN.exchange(address(node), patience), prefix, cursor);
     }
 }

@@ -15,11 +15,11 @@ public final class FoundingOrders {
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
     /** Call it until the cluster is ready. A node that needs no order refuses it, and older builds do not know it. */
-    public void send(String node, InetSocketAddress address) {
+    void send(String node, InetSocketAddress address, NodeAccess access) {
         if (told.contains(node)) {
             return;
         }
-        try (HttpExchange exchange = new HttpExchange(address, PATIENCE)) {
+        try (HttpExchange exchange = access.exchange(address, PATIENCE)) {
             if (exchange.send(new BasicClassicHttpRequest("POST", "/init")).status() != 503) {
                 told.add(node);
             }

@@ -44,12 +44,13 @@ public final class MinosClient implements SystemClient {
     private final String home;
     private final InetSocketAddress homeAddress;
     private final Duration timeout;
+    private final NodeAccess access;
     private final BiFunction<String, Integer, InetSocketAddress> resolver;
     private final Map<InetSocketAddress, HttpExchange> exchanges = new HashMap<>();
     private Form form = Form.OPTIMISTIC;
 
     public MinosClient(String home, InetSocketAddress homeAddress, Duration timeout) {
-        this(home, homeAddress, timeout, InetSocketAddress::new);
+        this(home, homeAddress, timeout, InetSocketAddress::new, NodeAccess.OPEN);
     }
 
     /** @param resolver of the host and port in a redirect */
@@ -57,7 +58,9 @@ public final class MinosClient implements SystemClient {
             String home,
             InetSocketAddress homeAddress,
             Duration timeout,
-            BiFunction<String, Integer, InetSocketAddress> resolver) {
+            BiFunction<String, Integer, InetSocketAddress> resolver,
+            NodeAccess access) {
+        this.access = access;
         this.resolver = resolver;
         this.home = home;
         this.homeAddress = homeAddress;
@@ -263,7 +266,7 @@ public final class MinosClient implements SystemClient {
     }
 
     private HttpExchange exchange(InetSocketAddress address) {
-        return exchanges.computeIfAbsent(address, unused -> new HttpExchange(address, timeout));
+        return exchanges.computeIfAbsent(address, unused -> access.exchange(address, timeout));
     }
 
     @Override

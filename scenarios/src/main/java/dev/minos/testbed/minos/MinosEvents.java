@@ -11,7 +11,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -32,14 +31,12 @@ public final class MinosEvents {
      * Begins to watch.
      *
      * @param cursor after which to resume; {@code 0} for everything that is remembered
-     * @param patience for the start of the response
+     * @param exchange which the stream takes over
      */
-    public static EventStream open(InetSocketAddress address, String prefix, String cursor, Duration patience)
-            throws IOException {
+    public static EventStream open(HttpExchange exchange, String prefix, String cursor) throws IOException {
         ClassicHttpRequest request = new BasicClassicHttpRequest("GET", "/watch?prefix=" + MinosClient.encoded(prefix));
         request.setHeader("Accept", "text/event-stream");
         request.setHeader("Last-Event-ID", cursor);
-        HttpExchange exchange = new HttpExchange(address, patience);
         try {
             HttpExchange.Streamed response = exchange.stream(request, SILENCE);
             if (response.status() != HttpURLConnection.HTTP_OK) {

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param failpoints null when the nodes take no rules
  * @param leader who leads at the moment, null when nobody does
  */
-public record MinosRaft(
+record MinosRaft(
         Map<String, InetSocketAddress> http,
+        NodeAccess access,
         @Nullable Failpoints failpoints,
         Supplier<@Nullable String> leader,
         Consumer<String> joinAtNextStart)
@@ -40,7 +41,7 @@ public record MinosRaft(
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    public MinosRaft {
+    MinosRaft {
         http = Map.copyOf(http);
     }
 
@@ -156,7 +157,7 @@ public record MinosRaft(
     }
 
     private HttpExchange httpOf(String node) {
-        return new HttpExchange(Objects.requireNonNull(http.get(node), node), TIMEOUT);
+        return access.exchange(Objects.requireNonNull(http.get(node), node), TIMEOUT);
     }
 
     private HttpExchange rulesOf(String node) throws IOException {

@@ -45,6 +45,10 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     private final Build build;
     private final @Nullable Builds builds;
     private final boolean upgradesOnRestart;
+    private final NodeAccess access;
+    /** By node, the options that name its certificate and tokens. */
+    private final Map<String, Map<String, String>> security = new LinkedHashMap<>();
+
     private final FoundingOrders founding = new FoundingOrders();
     private final Set<String> rejoined = ConcurrentHashMap.newKeySet();
 
@@ -102,6 +106,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
             throw new IOException("--upgrade-to works only on this machine: builds on other hosts cannot be replaced.");
         }
         List<InetSocketAddress> free = testable ? failpointAddresses() : List.of();
+        this.access = rig.hosts() == null ? NodeAccess.OPEN : secure();
         for (String node : nodes) {
             http.put(node, wiring().httpOf(node));
             if (testable) {
@@ -109,7 +114,18 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
             }
             prepare(node, words(node, build), Map.of());
         }
-        this.raft = new MinosRaft(http, testable ? this::rules : null, this::leader, this::joinAtNextStart);
+        this.raft = new MinosRaft(http, access, testable ? this::rules : null, this::leader, this::joinAtNextStart);
+    }
+
+    private NodeAccess secure() throws IOException {
+        HostCredentials credentials = new HostCredentials();
+        for (String node : nodes()) {
+            security.put(
+                    node,
+                    credentials.install(
+                            node, httpOf(node).getAddress(), home(node).resolve("secrets")));
+        }
+        return credentials;
     }
 
     /** On each node's loopback; where a node has one of its own, a port is as good as another. */
@@ -171,12 +187,12 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
     }
 
     private Map<String, String> options(String node) {
-        InetSocketAddress rules = failpoints.get(node);
-        if (rules == null) {
-            return options;
-        }
         Map<String, String> all = new LinkedHashMap<>(options);
-        all.put(MinosOptions.FAILPOINTS, rules.getAddress().getHostAddress() + ":" + rules.getPort());
+        all.putAll(security.getOrDefault(node, Map.of()));
+        InetSocketAddress rules = failpoints.get(node);
+        if (rules != null) {
+            all.put(MinosOptions.FAILPOINTS, NodeCommandLine.text(rules));
+        }
         return all;
     }
 
@@ -205,7 +221,7 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
         }
         nodes().stream()
                 .filter(node -> command(node).listensBeyondLoopback())
-                .forEach(node -> founding.send(node, wiring().httpOf(node)));
+                .forEach(node -> founding.send(node, wiring().httpOf(node), access));
     }
 
     /** A node that was removed before the cluster last stopped would never get ready. */
@@ -266,17 +282,17 @@ public final class MinosSystem extends ProcessSystem implements ExactWorkloads {
 
     @Override
     public SystemClient client(String node, Duration timeout) {
-        return new MinosClient(node, wiring().httpOf(node), timeout);
+        return new MinosClient(node, wiring().httpOf(node), timeout, InetSocketAddress::new, access);
     }
 
     @Override
     public EventStream watch(String node, String prefix, String cursor, Duration patience) throws IOException {
-        return MinosEvents.open(wiring().httpOf(node), prefix, cursor, patience);
+        return MinosEvents.open(access.exchange(wiring().httpOf(node), patience), prefix, cursor);
     }
 
     @Override
     public NodeStatus status(String node) throws IOException {
-        return StatusProbe.ask(node, wiring().httpOf(node));
+        return StatusProbe.ask(node, wiring().httpOf(node), access);
     }
 
     /** The members as this node is told to reach them. */

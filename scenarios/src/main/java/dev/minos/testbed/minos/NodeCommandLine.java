@@ -40,8 +40,8 @@ public record NodeCommandLine(
         words.addAll(
                 List.of("--peers", peers.stream().map(PeerAddress::toString).collect(Collectors.joining(","))));
         words.addAll(List.of("--data", data.toString()));
-        if (listensBeyondLoopback()) {
-            // An address in a namespace of the testbed's own, or of a host that somebody lends for tests.
+        if (listensBeyondLoopback() && !options.containsKey("node-token")) {
+            // Only the testbed reaches an address in one of its namespaces.
             words.add("--insecure");
         }
         options.forEach((name, value) -> words.addAll(List.of("--" + name, value)));

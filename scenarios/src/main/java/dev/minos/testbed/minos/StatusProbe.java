@@ -14,8 +14,8 @@ public final class StatusProbe {
 
     private StatusProbe() {}
 
-    public static NodeStatus ask(String node, InetSocketAddress address) throws IOException {
-        try (HttpExchange exchange = new HttpExchange(address, PATIENCE)) {
+    static NodeStatus ask(String node, InetSocketAddress address, NodeAccess access) throws IOException {
+        try (HttpExchange exchange = access.exchange(address, PATIENCE)) {
             BasicClassicHttpRequest request = new BasicClassicHttpRequest("GET", "/status");
             request.setHeader("Connection", "close");
             HttpExchange.Answer answer = exchange.send(request);

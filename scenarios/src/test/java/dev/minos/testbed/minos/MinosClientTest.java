@@ -208,7 +208,7 @@ final class MinosClientTest {
     @Test
     void watchEncodesItsPrefix() throws IOException {
         serving(exchange -> send(exchange, 200, ""));
-        MinosEvents.open(server.getAddress(), "a b&c", "0", Duration.ofSeconds(30))
+        MinosEvents.open(NodeAccess.OPEN.exchange(server.getAddress(), Duration.ofSeconds(30)), "a b&c", "0")
                 .close();
         assertEquals(List.of("GET /watch?prefix=a%20b%26c"), asked);
     }
