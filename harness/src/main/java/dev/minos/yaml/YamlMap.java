@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -55,7 +56,10 @@ public final class YamlMap {
     private final MappingNode node;
     private final Map<String, Node> entries = new LinkedHashMap<>();
 
-    private YamlMap(String file, MappingNode node) {
+    private final UnaryOperator<String> expansion;
+
+    private YamlMap(String file, MappingNode node, UnaryOperator<String> expansion) {
+        this.expansion = expansion;
         this.file = file;
         this.node = node;
         for (NodeTuple tuple : node.getValue()) {
@@ -131,7 +135,7 @@ public final class YamlMap {
         if (!(root instanceof MappingNode map)) {
             throw new FileMistakeException(file, 1, "Expected a map of keys and values, such as 'name: …'.");
         }
-        return new YamlMap(file, map);
+        return new YamlMap(file, map, UnaryOperator.identity());
     }
 
     /** The library builds its tree by recursion, and an alias inside its own anchor makes that tree endless. */
@@ -208,7 +212,13 @@ public final class YamlMap {
                         new ArrayList<>(merged.values()),
                         at.getFlowStyle(),
                         at.getStartMark(),
-                        at.getEndMark()));
+                        at.getEndMark()),
+                expansion);
+    }
+
+    /** Not API: the same map, whose texts pass through a function. Its {@link IllegalArgumentException} is a mistake. */
+    public YamlMap expanding(UnaryOperator<String> function) {
+        return new YamlMap(file, node, function);
     }
 
     /** Rejects every key that is not one of these. */
@@ -282,7 +292,7 @@ public final class YamlMap {
             if (!(element instanceof MappingNode map)) {
                 throw mistake(element, "Every entry of '" + key + "' must be a map.");
             }
-            maps.add(new YamlMap(file, map));
+            maps.add(new YamlMap(file, map, expansion));
         }
         return maps;
     }
@@ -291,7 +301,9 @@ public final class YamlMap {
     public List<Set<String>> keysOfEntries(String key) {
         return entries.get(key) instanceof SequenceNode list
                 ? list.getValue().stream()
-                        .map(entry -> entry instanceof MappingNode map ? new YamlMap(file, map).keys() : Set.of(""))
+                        .map(entry -> entry instanceof MappingNode map
+                                ? new YamlMap(file, map, expansion).keys()
+                                : Set.of(""))
                         .toList()
                 : List.of();
     }
@@ -342,14 +354,18 @@ public final class YamlMap {
 
     private YamlMap asMap(Node value, String what) {
         if (value instanceof MappingNode map) {
-            return new YamlMap(file, map);
+            return new YamlMap(file, map, expansion);
         }
         throw mistake(value, "'" + what + "' must be a map.");
     }
 
     private String scalar(Node value) {
         if (value instanceof ScalarNode scalar) {
-            return scalar.getValue();
+            try {
+                return expansion.apply(scalar.getValue());
+            } catch (IllegalArgumentException e) {
+                throw mistake(value, String.valueOf(e.getMessage()));
+            }
         }
         boolean isInline = value instanceof CollectionNode<?> collection && collection.getFlowStyle() == FlowStyle.FLOW;
         throw mistake(value, "Expected a single word or number." + (isInline ? " " + QUOTE : ""));

@@ -38,8 +38,6 @@ public record ComposeProject(
         Consumer<String> told)
         implements Place {
     static final String UNSUPPORTED = "--compose works with a system file or Minos' own nodes, and without --hosts.";
-    static final String FILE = "--compose=";
-    static final String NODE = "--compose-nodes=";
 
     /** A store in containers: how its services are recognised, what it offers there, and how it is asked. */
     public record Contents(ProjectLayout.Store known, StoreTraits traits, Maker maker) {}
@@ -49,16 +47,19 @@ public record ComposeProject(
     }
 
     /** Moves the store of a place into the project of these files. */
-    public static ComposeProject of(Place place, List<Path> files, List<String> nodes) throws IOException {
-        return of(place, files, nodes, null);
+    public static ComposeProject of(Place place, ComposeChoice choice) throws IOException {
+        return of(place, choice, null);
     }
 
     /** @param read the roles of these files, if the caller has them */
-    public static ComposeProject of(Place place, List<Path> files, List<String> nodes, @Nullable Roles read)
-            throws IOException {
+    public static ComposeProject of(Place place, ComposeChoice choice, @Nullable Roles read) throws IOException {
+        List<String> nodes = choice.nodes();
         Contents contents = place.inContainers(nodes);
         Engine engine = Engine.find();
-        Roles roles = read == null ? Roles.of(engine, files) : read;
+        Roles roles = read == null ? Roles.of(engine, choice.files()) : read;
+        if (!choice.allowsPrivileged()) {
+            roles.refusePrivileged(ComposeChoice.PRIVILEGED);
+        }
         ProjectLayout layout = new ProjectLayout(roles, contents.known());
         Set<String> said = ConcurrentHashMap.newKeySet();
         Consumer<String> told =
@@ -74,11 +75,7 @@ public record ComposeProject(
         if (description != null) {
             contents = new Contents(contents.known(), layout.restricted(contents.traits(), told), contents.maker());
         }
-        List<String> arguments = Stream.concat(
-                        files.stream().map(file -> FILE + file.toAbsolutePath()),
-                        chosen.stream().map(node -> NODE + node))
-                .toList();
-        return new ComposeProject(place.store(), contents, engine, layout, arguments, told);
+        return new ComposeProject(place.store(), contents, engine, layout, choice.arguments(chosen), told);
     }
 
     @Override
@@ -90,7 +87,7 @@ public record ComposeProject(
         Files.write(directory.compose(), arguments);
         SystemDescription description = store.description();
         if (description != null) {
-            Files.writeString(directory.system(), description.text());
+            Files.writeString(directory.system(), description.copy());
         }
         return make(directory.nodes());
     }

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the store that a user names, and the place of its nodes. A mistake in a file is a {@link FileMistakeException}. */
@@ -59,9 +58,9 @@ public final class Places {
     }
 
     /** The same store in the Compose project of these files; unchanged without any. */
-    public static Place in(Place place, List<Path> files, List<String> nodes) throws IOException {
-        if (namesProject(files, nodes)) {
-            return ComposeProject.of(place, files, nodes);
+    public static Place in(Place place, ComposeChoice choice) throws IOException {
+        if (namesProject(choice.files(), choice.nodes())) {
+            return ComposeProject.of(place, choice);
         }
         SystemDescription description = place.store().description();
         if (place.isLocal() && description != null && description.needsCompose()) {
@@ -84,31 +83,21 @@ public final class Places {
     }
 
     /** The place of a recorded run. Its own Compose files and nodes apply where none are given. */
-    public static Place ofRun(RunDirectory run, List<Path> files, List<String> nodes) throws IOException {
+    public static Place ofRun(RunDirectory run, ComposeChoice choice) throws IOException {
         Place usual = Files.exists(run.system())
                 ? inFile(run.system())
                 : of(
                         Files.exists(run.systemClass())
                                 ? Files.readString(run.systemClass()).strip()
                                 : MINOS);
-        return ofRun(run, usual, files, nodes);
+        return ofRun(run, usual, choice);
     }
 
     /** The same with another store. */
-    public static Place ofRun(RunDirectory run, Place usual, List<Path> files, List<String> nodes) throws IOException {
+    public static Place ofRun(RunDirectory run, Place usual, ComposeChoice choice) throws IOException {
         Place place = on(usual, Files.exists(run.hosts()) ? run.hosts() : null);
-        if (!files.isEmpty() || !Files.exists(run.compose())) {
-            return in(place, files, nodes);
-        }
-        List<String> lines = Files.readAllLines(run.compose());
-        return in(
-                place,
-                values(lines, ComposeProject.FILE).map(Path::of).toList(),
-                nodes.isEmpty() ? values(lines, ComposeProject.NODE).toList() : nodes);
-    }
-
-    private static Stream<String> values(List<String> lines, String option) {
-        return lines.stream().filter(line -> line.startsWith(option)).map(line -> line.substring(option.length()));
+        boolean isRecorded = choice.files().isEmpty() && Files.exists(run.compose());
+        return in(place, isRecorded ? choice.or(Files.readAllLines(run.compose())) : choice);
     }
 
     private static Place inFile(Path file) throws IOException {

@@ -24,7 +24,7 @@ record RunningCluster(SystemDescription description) implements Place {
 
     @Override
     public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Links links) throws IOException {
-        Store.keep(directory, description.obstacle(), description.text());
+        Store.keep(directory, description.obstacle(), description.copy());
         return new DrivenSystem(description);
     }
 

@@ -8,6 +8,7 @@ import dev.minos.fault.AdminFault;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.WorkloadKind;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.system.Capability;
 import dev.minos.system.ReadMode;
@@ -16,6 +17,7 @@ import dev.minos.system.SystemFactory;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.described.SystemDescription;
 import dev.minos.system.internal.spi.DeclaredSystem;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.TraitNames;
 import dev.minos.testbed.fit.FaultSupport;
 import dev.minos.testbed.fit.Fitting;
@@ -56,6 +58,16 @@ public interface Store {
     /** Its system file; null if it has none. */
     default @Nullable SystemDescription description() {
         return null;
+    }
+
+    default Secrets secrets() {
+        SystemDescription description = description();
+        return description == null ? Secrets.NONE : description.secrets();
+    }
+
+    /** Masks the runs in a directory, once their nodes have stopped and before a page is made of them. */
+    default void maskSecrets(Path directory, Consumer<String> told) {
+        new MaskedFiles(secrets()).maskAll(directory, told);
     }
 
     /** The operations that its system file describes. */
@@ -142,7 +154,7 @@ public interface Store {
 
         @Override
         public SystemUnderTest make(Scenario scenario, RunDirectory directory, long seed, Rig rig) throws IOException {
-            keep(directory, rig.hosts() == null ? description.obstacle() : null, description.text());
+            keep(directory, rig.hosts() == null ? description.obstacle() : null, description.copy());
             return new DescribedSystem(
                     description, scenario.nodes(), directory.nodes(), scenario.nodeOptions(), seed, rig);
         }

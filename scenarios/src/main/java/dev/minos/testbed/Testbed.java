@@ -162,8 +162,12 @@ public final class Testbed {
         Clusters clusters = new Clusters(place, seed, Links.AS_NEEDED, told::println);
         ScenarioRun.Setup setup =
                 new ScenarioRun.Setup(seed, null, command, clusters, new Progress.Display(told, false));
-        RunResult result =
-                new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
+        RunResult result;
+        try {
+            result = new SuiteRun(suite, setup, directory, ended -> {}).run().get(0);
+        } finally {
+            place.store().maskSecrets(directory.path(), told::println);
+        }
         try {
             ReportPage.write(directory.path());
         } catch (IOException e) {

@@ -103,8 +103,7 @@ abstract class PlaceContract {
                 assertTrue(system.nodes().stream().allMatch(system.cluster()::isUp), system::states);
                 applyEach(faults, system, run);
             }
-            assertEquals(
-                    place.getClass(), Places.ofRun(run, List.of(), List.of()).getClass(), "the place of a replay");
+            assertEquals(place.getClass(), Places.ofRun(run, ComposeChoice.NONE).getClass(), "the place of a replay");
             Await.until("its processes have ended", () -> before.containsAll(children()));
             Await.until(() -> "nothing is left", PATIENCE, () -> leftovers().isEmpty());
         }

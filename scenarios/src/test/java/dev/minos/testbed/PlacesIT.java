@@ -128,7 +128,7 @@ final class PlacesIT {
             program("etcd");
             Path project = Files.copy(Path.of("../.ci/compose-etcd.yaml"), directory.resolve("compose.yaml"));
             Files.createDirectory(directory.resolve("data-c"));
-            return Places.in(Places.of("etcd"), List.of(project), List.of());
+            return Places.in(Places.of("etcd"), new ComposeChoice(List.of(project), List.of(), false));
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.minos.scenario.RunResult;
 import dev.minos.scenario.Scenario;
 import dev.minos.scenario.internal.data.ValueLimits;
 import dev.minos.scenario.internal.record.Reason;
+import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.reuse.MachineUse;
 import dev.minos.scenario.internal.reuse.Systems;
 import dev.minos.scenario.internal.run.Progress;
@@ -319,6 +320,9 @@ public final class Search {
         job.failuresInARow = 0;
         job.latest.addAll(0, next.parts());
         boolean hasPassed = results.stream().allMatch(result -> result.conclusion() == Conclusion.EXPECTED);
+        if (!hasPassed) {
+            results.forEach(result -> directory.masked().maskAll(result.directory(), listener::line));
+        }
         if (hasPassed && job.use.owner != null && scope.padsValues() && !knowsValues.get()) {
             // The probe of the values follows, but another job may end its recording first.
             episodes.awaitValues();
@@ -371,17 +375,23 @@ public final class Search {
         }
         boolean hasOtherSettings = episodes.couldNotRun(job.use, next);
         boolean isHopeless = cause instanceof SystemFileException || (!hasStarted && !hasOtherSettings);
-        recorder.record(EpisodeResult.unstarted(next, episodes.profile(), Reason.of(cause)));
-        if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
-            if (Files.exists(run)) {
-                listener.line("logs     " + Files.move(run, directory.kept(number)));
-            }
+        String message = Reason.of(cause);
+        Path kept = directory.kept(number);
+        if (Files.exists(run)) {
+            directory.masked().maskAll(run, listener::line);
+            listener.line("logs     " + Files.move(run, kept));
             // The message may name the nodes' directory, which has moved.
-            String was = job.work.resolve("cluster").toAbsolutePath().toString();
-            String message =
-                    Reason.of(cause).replace(was, directory.kept(number).toString());
+            message =
+                    message.replace(job.work.resolve("cluster").toAbsolutePath().toString(), kept.toString());
+        }
+        recorder.record(EpisodeResult.unstarted(next, episodes.profile(), message));
+        if (isHopeless || ++job.failuresInARow >= SearchRecord.MAX_FAILURES_IN_A_ROW) {
+            if (cause instanceof SystemFileException) {
+                throw new SystemFileException(message);
+            }
             rethrow(cause.getClass() == IOException.class ? new IOException(message, cause) : cause);
         }
+        new RunDirectory(kept).forgetData();
     }
 
     public List<String> suspects() {

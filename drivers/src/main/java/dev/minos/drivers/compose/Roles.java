@@ -2,22 +2,17 @@ package dev.minos.drivers.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.minos.fault.internal.support.Commands;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.SystemFileException;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What each service of a project is for, and which store the project runs. A role follows from what a service starts and
@@ -26,15 +21,12 @@ import java.util.stream.Stream;
 public final class Roles {
     static final String SENTINEL = "sentinel";
 
-    /** A short secret may be part of an ordinary word, so it must stand alone, or follow {@code -p} or a color code. */
-    private static final String WORD = "(?=%s(?!\\w))(?:(?<!\\w)|(?<=-p|\\dm))%s";
-
     final ComposeFile file;
     private final List<Part> parts = new ArrayList<>();
     /** Empty for a service that may be a node. */
     private final Map<Part, String> roles = new HashMap<>();
 
-    private final Pattern secrets;
+    private final Secrets secrets;
 
     /**
      * @param kind its product, or else its image in any version
@@ -87,16 +79,7 @@ public final class Roles {
             parts.add(new Part(service, startup, product, kind, "\\Q" + String.join("\\E|\\Q", hosts) + "\\E"));
         }
         parts.forEach(part -> roles.put(part, find(part)));
-        // In reverse order, a password comes before any shorter one with which it begins.
-        Stream<String> words = parts.stream()
-                .flatMap(part -> part.startup.secrets())
-                .flatMap(word -> Stream.of(
-                        word, URLEncoder.encode(word, StandardCharsets.UTF_8), word.replaceAll("[\"\\\\]", "\\\\$0")))
-                .distinct()
-                .sorted(Comparator.reverseOrder());
-        secrets = Pattern.compile(words.map(
-                        word -> (word.length() < 10 ? WORD : "%s").replace("%s", Pattern.quote(word)) + "|")
-                .collect(Collectors.joining("", "", "(?!)")));
+        secrets = new Secrets(parts.stream().flatMap(part -> part.startup.secrets()), List.of());
     }
 
     public static Roles of(Engine engine, List<Path> files) throws IOException {
@@ -110,6 +93,20 @@ public final class Roles {
         return new Roles(file, ports);
     }
 
+    /** Refuses a project with a service that could take over this machine, and names the option that allows it. */
+    public void refusePrivileged(String option) throws SystemFileException {
+        for (Service service : file.services()) {
+            boolean isPrivileged = service.json().findValuesAsText("privileged").contains("true");
+            if (isPrivileged || service.json().path("pid").asText().equals("host")) {
+                throw file.mistake(
+                        service.name(),
+                        "has '" + (isPrivileged ? "privileged" : "pid: host") + "', through which it could change this"
+                                + " machine. Override that in a second --compose file, or allow it with " + option
+                                + ".");
+            }
+        }
+    }
+
     /** Which further files are merged. */
     public List<String> notes() {
         return List.copyOf(file.notes);
@@ -117,7 +114,7 @@ public final class Roles {
 
     /** Text from the project or from a program that talks to it, without any service's secrets. */
     public String masked(String output) {
-        return secrets.matcher(output).replaceAll("***");
+        return secrets.masked(output);
     }
 
     private String find(Part part) {

@@ -1,6 +1,7 @@
 package dev.minos.drivers.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ final class Startup {
             }
         }
         Map<String, String> variables = service.environment();
-        variables.keySet().removeIf(name -> !(name + "=").matches("(?:" + Product.UNKNOWN.rule("secret") + ")="));
+        variables.keySet().removeIf(name -> !(name + "=").matches("(?:" + Secrets.NAME + ")="));
         secrets.putAll(variables);
         commands("command", line);
         for (String script : find("([\\w.-]+)(?![\\w./-])", line).toList()) {
@@ -165,12 +166,10 @@ final class Startup {
                 .filter(value -> !value.isEmpty());
     }
 
-    /** Each line of its secrets, except those that are too short or too common to be told from other text. */
     Stream<String> secrets() {
-        Stream<String> inline = find(Product.UNKNOWN.rule("inline-secret"), text);
-        return Stream.of(secrets.values().stream(), values(Product.UNKNOWN.rule("secret")), inline)
-                .flatMap(values -> values.flatMap(String::lines).map(String::strip))
-                .filter(word -> !word.matches("(?i).{0,3}|true|false|null|none|debug|info|warn|error|fatal|panic"));
+        Stream<String> inline = find(Secrets.INLINE, text);
+        return Stream.of(secrets.values().stream(), values(Secrets.NAME), inline)
+                .flatMap(values -> values);
     }
 
     private String expanded(String value) {

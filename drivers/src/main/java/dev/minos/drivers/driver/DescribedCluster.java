@@ -8,6 +8,7 @@ import dev.minos.system.EventStream;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemClient;
 import dev.minos.system.SystemUnderTest;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.StartLimit;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.UnexplainedResponses;
@@ -19,7 +20,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The part of a system that follows from its file and driver. An implementation adds how the nodes run and fail. */
-public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes, StartLimit, StoreTraits.Source {
+public interface DescribedCluster
+        extends SystemUnderTest, Probeable, WriteModes, StartLimit, StoreTraits.Source, Secrets.Source {
     /** Not API. */
     StoreAccess access();
 
@@ -32,6 +34,11 @@ public interface DescribedCluster extends SystemUnderTest, Probeable, WriteModes
     @Override
     default Duration startWithin(Duration usual) {
         return access().description().startWithin(usual);
+    }
+
+    @Override
+    default Secrets secrets() {
+        return access().description().secrets();
     }
 
     @Override

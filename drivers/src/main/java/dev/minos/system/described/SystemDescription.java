@@ -10,6 +10,7 @@ import dev.minos.drivers.driver.StoreAccess;
 import dev.minos.drivers.driver.UnexplainedTally;
 import dev.minos.drivers.driver.WriteMode;
 import dev.minos.drivers.external.FaultCommands;
+import dev.minos.drivers.file.SystemText;
 import dev.minos.drivers.file.Traits;
 import dev.minos.drivers.launch.Checks;
 import dev.minos.drivers.launch.ComposeSettings;
@@ -25,6 +26,7 @@ import dev.minos.system.LogRules;
 import dev.minos.system.Port;
 import dev.minos.system.ReadMode;
 import dev.minos.system.SystemFactory;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.StoreTraits;
 import dev.minos.system.internal.spi.TraitNames;
 import java.io.IOException;
@@ -60,7 +62,7 @@ public final class SystemDescription {
     private final StoreTraits store;
     private final Set<Capability> capabilities;
     private final LogRules log;
-    private final String text;
+    private final SystemText text;
 
     SystemDescription(
             String name,
@@ -76,7 +78,7 @@ public final class SystemDescription {
             List<Port> ports,
             StoreTraits store,
             LogRules log,
-            String text) {
+            SystemText text) {
         this.name = name;
         this.description = description;
         this.launch = launch;
@@ -112,9 +114,19 @@ public final class SystemDescription {
         return log;
     }
 
-    /** The file itself, which is kept with every run. */
+    /** The file itself. */
     public String text() {
-        return text;
+        return text.whole();
+    }
+
+    /** The file as every run keeps it, without its secrets. */
+    public String copy() {
+        return text.copy();
+    }
+
+    /** Not API. */
+    public Secrets secrets() {
+        return text.secrets();
     }
 
     /** Whether the cluster is already running, so that only the file's own commands can inject faults. */

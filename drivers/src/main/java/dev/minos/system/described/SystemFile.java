@@ -15,6 +15,7 @@ import dev.minos.drivers.file.LaunchReader;
 import dev.minos.drivers.file.LogReader;
 import dev.minos.drivers.file.PortReader;
 import dev.minos.drivers.file.PromiseReader;
+import dev.minos.drivers.file.SystemText;
 import dev.minos.drivers.file.WriteModeReader;
 import dev.minos.drivers.launch.Launch;
 import dev.minos.drivers.launch.Placeholders;
@@ -62,11 +63,12 @@ public final class SystemFile {
     private SystemFile() {}
 
     public static SystemDescription read(Path file) throws IOException {
-        return parse(file.toString(), YamlMap.textOf(file));
+        Path original = SystemText.original(file);
+        return parse(original.toString(), YamlMap.textOf(original));
     }
 
     public static SystemDescription parse(String file, String text) {
-        YamlMap yaml = YamlMap.parse(file, text);
+        YamlMap yaml = YamlMap.parse(file, text).expanding(SystemText::withVariables);
         DriverKind kind = Drivers.of(yaml);
         Drivers.refuseKeysOfOthers(yaml, kind, KEYS);
         yaml.allowing(Fields.concat(KEYS, kind.keys()));
@@ -108,7 +110,10 @@ public final class SystemFile {
                 node.ports(),
                 traits.with(capabilities),
                 yaml.has("log") ? LogReader.log(yaml.map("log")) : LogRules.general(),
-                text);
+                SystemText.of(
+                        file,
+                        text,
+                        List.copyOf(yaml.has("files") ? yaml.map("files").keys() : Set.of())));
     }
 
     /** Empty for a file that starts its nodes. */

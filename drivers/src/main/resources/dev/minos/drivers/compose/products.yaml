@@ -33,14 +33,6 @@ rules:
   common-word: 'postgres(ql)?|redis|valkey|mongo(db)?|mariadb|mysql|etcd|consul|nats|db|data(base)?|app'
   addresses: '(?i)(host\w*\W{1,3}|-h |//|@|of |join\W+)<host>(?![\w-])|(?<![\w./-])<host>[: ]\d{4}'
   makes-arbiter: 'addArb\(\W+<host>[:"''\\]|["'']<host>[:"''\\][^{}]*arbiterOnly\W+true|arbiterOnly\W+true[^{}]*["'']<host>[:"''\\]'
-  # The settings whose values are secrets: any with such a word in its name, unless the name says that it is about one.
-  # Prose has these words too, so most count only in an assignment or as an option.
-  secret: "(?i:(?=--?\\w|[\\w.-]++[\"']?[ \\t]*[:=])(?![\\w.-]*(empty|random|serializer|converter))\
-    (?=[\\w.-]*(passw(or)?d|secret|(pass(phrase)?|pwd?|token|key|auth|credential|cookie|salt|encrypt)s?(?![a-z])))[\\w.-]+\
-    (?<!file|path|dir|location|ttl|timeout|size|length|method|mode|type|plugin|encryption|enabled|host|port|user|name)\
-    |PGPASSWORD_(?!FILE)\\w+|requirepass|masterauth|primaryauth|sentinel-pass|auth-pass \\S+|(password|identified by)(?= +['\"])|^[ \\t]*password)"
-  # A password in a URL, in a rule of Redis' access control list, in an HTTP header, or after a user's name in an option.
-  inline-secret: '(?:://[^\s:/@]*:(?=[^\s/@$]+@)|\buser \S+ on .*?>(?!/)|\bBearer |(?:--user[ =]| -u |\buser add )\W?\w+:(?!\d+\s))([^\s@"'']+)'
   # An arbiter may be appointed by hand, and look like any other member until it is asked.
   suspect-name: '(?i).*(arbit|witness).*|(.*\W)?arb\d*'
 

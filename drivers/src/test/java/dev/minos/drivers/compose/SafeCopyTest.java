@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SafeCopyTest {
     @TempDir
@@ -174,6 +175,19 @@ class SafeCopyTest {
         IOException refusal =
                 assertThrows(IOException.class, () -> copy("services: {a: {image: etcd, stop_grace_period: soon}}"));
         assertTrue(refusal.toString().contains("has an invalid 'stop_grace_period'"), refusal::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"privileged: true", "pid: host", "post_start: [{command: id, privileged: true}]"})
+    void aServiceThatCouldTakeOverTheMachineIsRefused(String key) throws IOException {
+        Roles roles = Projects.layout(users, "services: {a: {image: etcd, " + key + "}}").roles;
+
+        SystemFileException refusal = assertThrows(SystemFileException.class, () -> roles.refusePrivileged("--allow"));
+
+        assertTrue(refusal.toString().contains("--allow"), refusal::toString);
+        Projects.layout(users, "services: {a: {image: etcd, privileged: false}}")
+                .roles
+                .refusePrivileged("--allow");
     }
 
     @Test

@@ -36,8 +36,7 @@ final class InitCommand implements Runnable {
             @Mixin ComposeOptions compose)
             throws IOException {
         if (compose.isGiven()) {
-            ComposeDraft.write(
-                    file, compose.files(), compose.nodes(), spec.commandLine().getOut());
+            ComposeDraft.write(file, compose.choice(), spec.commandLine().getOut());
         } else {
             Template.SYSTEM.write(file, spec.commandLine().getOut());
         }

@@ -5,6 +5,7 @@ import dev.minos.drivers.compose.Engine;
 import dev.minos.drivers.compose.ProjectLayout;
 import dev.minos.drivers.compose.Roles;
 import dev.minos.system.described.SystemDescription;
+import dev.minos.testbed.ComposeChoice;
 import dev.minos.testbed.ComposeProject;
 import dev.minos.testbed.Places;
 import java.io.IOException;
@@ -24,19 +25,19 @@ public final class ComposeDraft {
 
     private ComposeDraft() {}
 
-    /** @param nodes as {@code --compose-nodes} gives them */
-    public static void write(Path wanted, List<Path> files, List<String> nodes, PrintWriter out) throws IOException {
-        String options = files.stream()
+    public static void write(Path wanted, ComposeChoice choice, PrintWriter out) throws IOException {
+        String options = choice.files().stream()
                 .map(file -> " --compose " + Template.shellWord(file))
-                .collect(Collectors.joining());
-        Template.SYSTEM.write(wanted, text(files, nodes, out), options, out);
+                .collect(Collectors.joining("", "", choice.allowsPrivileged() ? " " + ComposeChoice.PRIVILEGED : ""));
+        Template.SYSTEM.write(wanted, text(choice, out), options, out);
     }
 
-    private static String text(List<Path> files, List<String> nodes, PrintWriter out) throws IOException {
-        Roles roles = Roles.of(Engine.find(), files);
+    private static String text(ComposeChoice choice, PrintWriter out) throws IOException {
+        List<String> nodes = choice.nodes();
+        Roles roles = Roles.of(Engine.find(), choice.files());
         SystemDescription known = ShippedSystems.named(roles.system(nodes)).orElse(null);
         if (known != null) {
-            ComposeProject project = ComposeProject.of(Places.of(known.name()), files, nodes, roles);
+            ComposeProject project = ComposeProject.of(Places.of(known.name()), choice, roles);
             out.println("found " + known.name() + ": " + project.layout());
             return fromShipped(known, names(project.layout()));
         }

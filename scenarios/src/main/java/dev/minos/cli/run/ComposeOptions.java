@@ -4,6 +4,7 @@ import dev.minos.cli.init.ComposeDraft;
 import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.compose.Engine;
 import dev.minos.drivers.compose.Roles;
+import dev.minos.testbed.ComposeChoice;
 import dev.minos.testbed.ComposeProject;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
@@ -39,6 +40,11 @@ public final class ComposeOptions {
             description = "Services that are the nodes, and their client ports. Default: found in the project.")
     private List<String> nodes = new ArrayList<>();
 
+    @Option(
+            names = ComposeChoice.PRIVILEGED,
+            description = "Allow services with 'privileged' or 'pid: host', which can change this machine.")
+    private boolean allowsPrivileged;
+
     private @Nullable Roles roles;
 
     /** Whether the options name a project. Throws if they are unusable. */
@@ -46,12 +52,8 @@ public final class ComposeOptions {
         return Places.namesProject(files, nodes);
     }
 
-    public List<Path> files() {
-        return List.copyOf(files);
-    }
-
-    public List<String> nodes() {
-        return List.copyOf(nodes);
+    public ComposeChoice choice() {
+        return new ComposeChoice(files, nodes, allowsPrivileged);
     }
 
     /** The value of {@code --system}, or without it the project's system; empty for an unknown store. */
@@ -83,7 +85,7 @@ public final class ComposeOptions {
             return found;
         }
         if (!Files.exists(DRAFT)) {
-            ComposeDraft.write(DRAFT, files, nodes, command.commandLine().getErr());
+            ComposeDraft.write(DRAFT, choice(), command.commandLine().getErr());
         }
         throw new UsageException("This store needs a system file: complete " + DRAFT
                 + ", and name it with --system. If the project runs Minos' own nodes, use --system minos.");
@@ -91,10 +93,10 @@ public final class ComposeOptions {
 
     /** The same store in containers if the options ask for that. */
     public Place around(Place place) throws IOException {
-        return isGiven() ? project(place) : Places.in(place, files, nodes);
+        return isGiven() ? project(place) : Places.in(place, choice());
     }
 
     public ComposeProject project(Place place) throws IOException {
-        return ComposeProject.of(place, files, nodes, roles);
+        return ComposeProject.of(place, choice(), roles);
     }
 }

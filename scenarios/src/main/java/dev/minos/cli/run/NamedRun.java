@@ -4,6 +4,7 @@ import dev.minos.cli.support.UsageException;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.shrink.ReplayLine;
+import dev.minos.system.described.SystemDescription;
 import dev.minos.testbed.Place;
 import dev.minos.testbed.Places;
 import java.io.File;
@@ -36,20 +37,22 @@ final class NamedRun {
     Place place(RunDirectory run, ComposeOptions compose, PrintWriter terminal) throws IOException {
         if (system == null) {
             requirePaths(run, terminal);
-            return Places.ofRun(run, compose.files(), compose.nodes());
+            return Places.ofRun(run, compose.choice());
         }
-        Place place = Places.ofRun(run, Places.of(system), compose.files(), compose.nodes());
+        Place place = Places.ofRun(run, Places.of(system), compose.choice());
         place.read(run.scenario()); // Reports a read mode that this system lacks.
         return place;
     }
 
     /** Says so if the file that the run's command named differs from the copy that is about to be used. */
-    void noteChange(RecordedFailure failure, PrintWriter terminal) throws IOException {
+    void noteChange(RecordedFailure failure, Place place, PrintWriter terminal) throws IOException {
         RunDirectory run = failure.run();
         Matcher named = SYSTEM_FILE.matcher(failure.commands());
         if (system == null && named.find() && new File(named.group(1)).isFile() && Files.exists(run.system())) {
             Path file = Path.of(named.group(1));
-            if (Files.isReadable(file) && Files.mismatch(file, run.system()) >= 0) {
+            SystemDescription used = place.store().description();
+            boolean isMasked = used != null && !used.copy().equals(used.text());
+            if (!isMasked && Files.isReadable(file) && Files.mismatch(file, run.system()) >= 0) {
                 terminal.println("system   " + file
                         + " differs from the run's copy, which is used. To test your file, add --system "
                         + ReplayLine.word(file));

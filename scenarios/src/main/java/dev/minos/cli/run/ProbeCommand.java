@@ -122,6 +122,8 @@ public final class ProbeCommand implements Callable<Integer> {
                 Trees.remove(directory.path());
             }
             throw e;
+        } finally {
+            place.store().maskSecrets(directory.path(), spec.commandLine().getOut()::println);
         }
         Trees.remove(directory.path());
         return ExitCode.AS_EXPECTED;

@@ -73,7 +73,7 @@ public final class ReplayCommand extends Subcommand {
         if (Relaunch.isDue(place, replay.packets(), Stream.of(replay.scenario().needs()))) {
             return Relaunch.call(spec);
         }
-        named.noteChange(failure, spec.commandLine().getErr());
+        named.noteChange(failure, place, spec.commandLine().getErr());
         if (failure.finding() != null) {
             spec.commandLine().getOut().println("scenario " + failure.finding());
         }

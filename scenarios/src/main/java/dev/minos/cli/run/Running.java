@@ -159,7 +159,12 @@ final class Running {
                 terminal.println("live     " + server.address());
                 terminal.flush();
             }
-            List<RunResult> results = run.run();
+            List<RunResult> results;
+            try {
+                results = run.run();
+            } finally {
+                place.store().maskSecrets(directory.path(), this::warn);
+            }
             live.over();
             interruption.exitCode(exitCode(results));
             Path page = conclude(suite, results, directory);
@@ -241,7 +246,8 @@ final class Running {
 
     private void tell(RunResult result, Suite suite) {
         String format = result.conclusion() == Conclusion.EXPECTED ? "%-16s %s%n" : "%n%s: %s%n";
-        terminal.printf(format, result.scenario().name(), result.sentence());
+        terminal.printf(
+                format, result.scenario().name(), place.store().secrets().maskedQuote(result.sentence()));
         String basis = result.verdict().conditions().reached().text();
         if (result.conclusion() == Conclusion.EXPECTED && !basis.isEmpty()) {
             terminal.printf("%-16s the test covered %s%n", "", basis);

@@ -98,7 +98,7 @@ public final class ShrinkCommand extends Subcommand {
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
             return Relaunch.call(spec);
         }
-        named.noteChange(failure, terminal);
+        named.noteChange(failure, place, terminal);
         terminal.println("target   " + kind.description());
         if (!recorded.outcome().equals(Conclusion.VIOLATED.text())) {
             terminal.println("         this did not fail the run: its scenario expects or allows it");
@@ -109,7 +109,13 @@ public final class ShrinkCommand extends Subcommand {
                 new Reproducer.Workplace(setup(recorded, place, terminal), directory.path(), terminal::println);
         Reproducer reproducer = Reproducer.of(original.path(), kind, true, workplace);
         try (Interruption interruption = Interruption.of(reproducer::interrupt)) {
-            int code = conclude(reproducer.shrink(budget), directory, original, terminal);
+            Reproduction result;
+            try {
+                result = reproducer.shrink(budget);
+            } finally {
+                place.store().maskSecrets(directory.path(), terminal::println);
+            }
+            int code = conclude(result, directory, original, terminal);
             interruption.exitCode(code);
             return code;
         }

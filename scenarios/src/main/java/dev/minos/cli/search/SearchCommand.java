@@ -255,7 +255,8 @@ public final class SearchCommand implements Callable<Integer> {
             for (Path scenario : settings.known().scenarios().values()) {
                 searched.read(scenario);
             }
-            SearchDirectory directory = new SearchDirectory(out, start);
+            SearchDirectory directory =
+                    new SearchDirectory(out, start, place.store().secrets());
             terminal.begin(start, scope, directory.earlier());
             settings.known().warnings().forEach(warning -> terminal.line("warning  " + warning));
             Search search = new Search(settings, searched, scope, directory, terminal);

@@ -18,6 +18,7 @@ import dev.minos.scenario.internal.shrink.ReplayLine;
 import dev.minos.scenario.internal.shrink.Reproducer;
 import dev.minos.scenario.internal.shrink.Reproduction;
 import dev.minos.scenario.internal.verdict.Note.Effect;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ public final class Findings {
     private final Set<Reproducer> running = ConcurrentHashMap.newKeySet();
 
     public Findings(SearchDirectory directory, ScenarioRun.Setup setup, KnownFindings known, Consumer<String> told) {
-        this.known = known;
+        this.known = known.masked(directory.masked().secrets());
         this.directory = directory;
         this.setup = setup;
         this.told = told;
@@ -226,11 +227,12 @@ public final class Findings {
         }
         Stream<FailureKind> others = Symptoms.accompanying(kind, failure.workload.symptoms())
                 .filter(other -> triage.isNew(kind) && triage.isNew(other));
+        Secrets secrets = directory.masked().secrets();
         return new Entry.Finding(
                 kind.key(),
                 kind.description(),
-                episode.sentence(),
-                counterexample,
+                secrets.maskedQuote(episode.sentence()),
+                counterexample.stream().map(secrets::maskedQuote).toList(),
                 name,
                 failure.after.toMillis(),
                 reproduction,

@@ -1,8 +1,10 @@
 package dev.minos.search.finding;
 
 import dev.minos.scenario.internal.failure.CrashKey;
+import dev.minos.system.internal.spi.Secrets;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,14 @@ record Identity(
                 && (call.isEmpty() || call.equals(failure.call))
                 && failure.mayNeedOnly(faults)
                 && failure.struck.stream().allMatch(this::allows);
+    }
+
+    /** A key that was accepted before its secrets were masked still has them. */
+    Identity masked(Secrets secrets) {
+        List<String> both = Stream.concat(symptoms.stream(), symptoms.stream().map(secrets::maskedQuote))
+                .distinct()
+                .toList();
+        return new Identity(both, faults, onlyUnder, anyCause, call);
     }
 
     boolean coversUnderAnyFault(String key) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.search.sweep.Phase;
 import dev.minos.search.sweep.SweepFault;
 import dev.minos.search.sweep.SweepRecord;
@@ -87,9 +88,12 @@ public record Journal(Path file) {
         return file.getFileName().toString();
     }
 
-    public void append(Entry entry) throws IOException {
+    public void append(Entry entry, MaskedFiles masked) throws IOException {
         Files.writeString(
-                file, JSON.writeValueAsString(entry) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                file,
+                masked.json(JSON.writeValueAsString(entry)) + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
     /**

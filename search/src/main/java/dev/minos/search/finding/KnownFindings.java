@@ -6,6 +6,7 @@ import dev.minos.scenario.internal.failure.CrashScan;
 import dev.minos.scenario.internal.file.ScenarioReader;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.status.LogScan;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.yaml.YamlMap;
 import dev.minos.yaml.internal.Suggestion;
 import java.io.IOException;
@@ -169,6 +170,19 @@ public record KnownFindings(List<Known> entries) {
                 .mapToObj(c ->
                         c < ' ' || c > '~' ? "\\u%04x".formatted(c) : (c == '"' || c == '\\' ? "\\" : "") + (char) c)
                 .collect(Collectors.joining("", "\"", "\""));
+    }
+
+    /** Returns the entries as they match runs whose secrets are masked. */
+    KnownFindings masked(Secrets secrets) {
+        return new KnownFindings(entries.stream()
+                .map(one -> new Known(
+                        one.name,
+                        one.reason,
+                        one.identity.masked(secrets),
+                        secrets.blanked(one.log),
+                        one.scenario,
+                        one.reproduction))
+                .toList());
     }
 
     /** Returns the entries whose log text a run has. */

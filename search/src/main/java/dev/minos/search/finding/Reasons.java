@@ -8,7 +8,6 @@ import java.util.Map;
 /** Counts why episodes had no verdict, each kind of reason in the words of its first episode. Belongs to one thread. */
 final class Reasons {
     private static final int MAX_REASONS = 30;
-    private static final int REASON_LENGTH = 240;
 
     private final Map<String, Long> counts = new HashMap<>();
     private final Map<String, String> examples = new HashMap<>();
@@ -21,8 +20,7 @@ final class Reasons {
     private String firstOfItsKind(String reason) {
         String kind = reason.split("; |\\. ", 2)[0].replaceAll("\\d+([.,]\\d+)*|\\.$", "");
         if (examples.size() < MAX_REASONS) {
-            examples.putIfAbsent(
-                    kind, reason.length() > REASON_LENGTH ? reason.substring(0, REASON_LENGTH) + "…" : reason);
+            examples.putIfAbsent(kind, reason);
         }
         return examples.getOrDefault(kind, "Other reasons.");
     }

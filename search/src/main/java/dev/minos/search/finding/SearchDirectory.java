@@ -2,7 +2,9 @@ package dev.minos.search.finding;
 
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.record.Reason;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -35,11 +37,13 @@ public final class SearchDirectory implements AutoCloseable {
     private final String tag;
     private final SearchRecord earlier;
     private final SearchRecord own = new SearchRecord();
+    private final MaskedFiles masked;
     private final Journal journal;
     private final FileChannel lock;
 
     /** {@code out/search-SYSTEM}, to which {@code out/latest} points from now on. */
-    public SearchDirectory(Path out, Entry.Start start) throws IOException {
+    public SearchDirectory(Path out, Entry.Start start, Secrets secrets) throws IOException {
+        masked = new MaskedFiles(secrets);
         path = out.resolve(PREFIX + start.system().replaceAll("[^\\w.-]", "_"));
         // Its result may be absolute, and a replay command must also work where the directory is copied to.
         Files.createDirectories(path);
@@ -105,6 +109,10 @@ public final class SearchDirectory implements AutoCloseable {
         return path.resolve(WORK + tag);
     }
 
+    public MaskedFiles masked() {
+        return masked;
+    }
+
     /** Where an episode is kept. */
     public Path kept(long episode) {
         return path.resolve("episode-" + episode + "-" + tag);
@@ -125,7 +133,7 @@ public final class SearchDirectory implements AutoCloseable {
     }
 
     public void add(Entry entry) throws IOException {
-        journal.append(entry);
+        journal.append(entry, masked);
         own.add(entry, path);
     }
 

@@ -51,7 +51,8 @@ public record SearchPage(SearchRecord search, Path home) {
             names.add(Markup.when(group.isNew() && groups.size() > 1, link));
         }
         List<String> reasons = search.reasons().stream()
-                .map(reason -> Formats.count(reason.getValue()) + " × " + reason.getKey())
+                .map(reason -> Formats.count(reason.getValue()) + " × "
+                        + reason.getKey().replaceAll("\\s*\\R\\s*", " | "))
                 .toList();
         Markup main = Markup.of(
                 """
@@ -352,7 +353,7 @@ public record SearchPage(SearchRecord search, Path home) {
     }
 
     private static Markup list(String heading, List<String> items) {
-        Stream<Markup> lines = items.stream().map(item -> Markup.of("<li>{}</li>", Formats.visible(item, 400)));
+        Stream<Markup> lines = items.stream().map(item -> Markup.of("<li>{}</li>", Formats.visible(item, 4000)));
         return Markup.when(
                 !items.isEmpty(), Markup.of("<section><h3>{}</h3><ul>{}</ul></section>", heading, lines.toList()));
     }

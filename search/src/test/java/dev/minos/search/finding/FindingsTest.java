@@ -26,6 +26,7 @@ import dev.minos.search.generate.TrafficProfile;
 import dev.minos.search.generate.When;
 import dev.minos.search.strategy.PlannedEpisode;
 import dev.minos.search.strategy.Repeat;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testing.harness.RunResultBuilder;
 import dev.minos.yaml.FileMistakeException;
 import java.io.IOException;
@@ -59,8 +60,8 @@ final class FindingsTest {
     @Test
     void aFindingWhoseFilesCannotBeReadIsKeptAndTheSearchGoesOn(@TempDir Path out) throws Exception {
         List<String> told = new ArrayList<>();
-        try (SearchDirectory directory =
-                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
+        try (SearchDirectory directory = new SearchDirectory(
+                out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE), Secrets.NONE)) {
             Findings findings = new Findings(directory, withoutClusters(), KnownFindings.NONE, told::add);
             RunResult episode = violated(Files.createDirectory(directory.work().resolve("episode")));
 
@@ -112,8 +113,8 @@ final class FindingsTest {
 
     @Test
     void aSecondFailureOfAnEpisodeIsKept(@TempDir Path out) throws Exception {
-        try (SearchDirectory directory =
-                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
+        try (SearchDirectory directory = new SearchDirectory(
+                out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE), Secrets.NONE)) {
             EpisodeResult judged = judged(violatedIn("first", out), violatedIn("second", out));
             new Findings(directory, withoutClusters(), KnownFindings.NONE, line -> {})
                     .add(judged, new Triage(List.of(), KnownFindings.NONE, List.of(), ""), Duration.ZERO, NO_TIME);
@@ -446,8 +447,8 @@ final class FindingsTest {
     void shrinkingShowsThatAnEpisodeOnlyLookedKnown(@TempDir Path out) throws Exception {
         Entry.Finding kept =
                 search(out, KNOWN, List.of(KIND), "kill pause").groups().get(0).finding();
-        try (SearchDirectory directory =
-                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
+        try (SearchDirectory directory = new SearchDirectory(
+                out, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE), Secrets.NONE)) {
             Findings findings = new Findings(directory, withoutClusters(), known(out, KNOWN), line -> {});
             assertEquals(
                     "old",
@@ -522,7 +523,7 @@ final class FindingsTest {
     SearchRecord search(Path out, String file, List<FailureKind> symptoms, String... faults) throws IOException {
         KnownFindings known = known(out, file);
         try (SearchDirectory directory =
-                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", known))) {
+                new SearchDirectory(out, new Entry.Start("store", "minos search", 1, "1/1", "", known), Secrets.NONE)) {
             Findings findings = new Findings(directory, withoutClusters(), known, line -> {});
             for (String kinds : faults) {
                 Path run = directory.work().resolve("episode");

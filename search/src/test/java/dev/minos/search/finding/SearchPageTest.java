@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ final class SearchPageTest {
         Path earlier = Files.createDirectory(search.resolve("search-store"));
         Files.writeString(Journal.create(earlier, "a").file(), PAIRS + episode(3, "expected", "kill", "[]"));
         try (SearchDirectory next = new SearchDirectory(
-                search, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE))) {
+                search, new Entry.Start("store", "minos search", 1, "1/1", "", KnownFindings.NONE), Secrets.NONE)) {
             next.add(Entry.of(new Entry.Scope(
                     List.of("registers"),
                     List.of("kill", "pause"),

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.scenario.Conclusion;
+import dev.minos.system.internal.spi.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -223,7 +224,9 @@ final class ShardsTest {
         List<Entry> entries = new ArrayList<>();
         new Journal(Files.writeString(out.resolve("lines"), lines)).read(entries::add);
         SearchDirectory directory = new SearchDirectory(
-                out.resolve(name), new Entry.Start("store", "minos search", 1, shard, build, KnownFindings.NONE));
+                out.resolve(name),
+                new Entry.Start("store", "minos search", 1, shard, build, KnownFindings.NONE),
+                Secrets.NONE);
         for (Entry entry : entries) {
             directory.add(entry);
         }

@@ -11,6 +11,7 @@ import dev.minos.scenario.Scenario;
 import dev.minos.scenario.ScenarioFile;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.Workload;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.record.Recovery;
 import dev.minos.search.finding.Entry;
 import dev.minos.search.finding.Journal;
@@ -18,6 +19,7 @@ import dev.minos.search.generate.Observation;
 import dev.minos.search.generate.Observation.Failover;
 import dev.minos.search.generate.Observation.Pace;
 import dev.minos.search.generate.StoreProfile;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.testing.harness.RunResultBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -213,9 +215,11 @@ final class MeasurementsTest {
         StoreProfile profile = SLOW.after(OVERLOADED.withFailover(700));
         List<String> none = List.of();
         Journal journal = Journal.create(directory, "a");
-        journal.append(Entry.of(new Entry.Episode(
-                1, "", 3, none, none, "", "", 0, 0, 700, none, none, "", 0, true, true, none, none, none, null, profile,
-                null, "", none)));
+        journal.append(
+                Entry.of(new Entry.Episode(
+                        1, "", 3, none, none, "", "", 0, 0, 700, none, none, "", 0, true, true, none, none, none, null,
+                        profile, null, "", none)),
+                new MaskedFiles(Secrets.NONE));
         String line = Files.readString(journal.file());
         Files.writeString(journal.file(), line + line.replaceFirst(",\"profile\":\\{.*?}", ""));
 

@@ -37,6 +37,8 @@ final class ReleasedKeys {
                 .flatMap(one -> one.kind() == Clause.Kind.CRASH_LINE
                         ? Stream.of(of(one), ofLine(one.logged().replaceFirst("[.]$", "")))
                         : Stream.of(of(one)))
+                // A secret with a digit was masked as a number.
+                .flatMap(key -> Stream.of(key, key.replace("***", "#").replaceAll("#([ ,]*#)+", "#")))
                 .distinct()
                 .toList();
     }

@@ -15,6 +15,7 @@ import dev.minos.scenario.internal.output.DiskLimits;
 import dev.minos.scenario.internal.output.RunFacts;
 import dev.minos.scenario.internal.output.RunJson;
 import dev.minos.scenario.internal.record.AtomicFiles;
+import dev.minos.scenario.internal.record.MaskedFiles;
 import dev.minos.scenario.internal.record.RunConditions;
 import dev.minos.scenario.internal.record.RunDirectory;
 import dev.minos.scenario.internal.result.Judge;
@@ -37,6 +38,7 @@ import dev.minos.scenario.internal.verdict.Traffic;
 import dev.minos.system.SystemUnderTest;
 import dev.minos.system.internal.spi.FigureSource;
 import dev.minos.system.internal.spi.ForwardingSystem;
+import dev.minos.system.internal.spi.Secrets;
 import dev.minos.system.internal.spi.StoreTraits;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,6 +62,7 @@ public final class ScenarioRun {
     private final RunState state;
     private @Nullable IOException unwritten;
     private DiskLimits disks = new DiskLimits(Map.of());
+    private MaskedFiles masked = new MaskedFiles(Secrets.NONE);
     private Engine engine = Engine.AUTO;
 
     /** The settings of a run besides its scenario. */
@@ -146,6 +149,7 @@ public final class ScenarioRun {
         Optional<ClusterLease> lease;
         try (SystemUnderTest system = setup.systems().make(facts.scenario(), facts.directory())) {
             lease = ClusterLease.of(system);
+            masked = new MaskedFiles(Secrets.of(system));
             List<RunPart> parts = new ArrayList<>();
             for (int i = 0; i < runs.size(); i++) {
                 parts.add(runs.get(i)
@@ -171,7 +175,8 @@ public final class ScenarioRun {
             Duration took = Duration.ofNanos(run.facts.clock().getAsLong());
             RunResult result =
                     new RunResult(run.facts.scenario(), run.facts.directory().path(), took, verdict);
-            written(() -> AtomicFiles.write(run.facts.directory().verdict(), RunJson.verdict(result)));
+            // The keys of findings are read from this file, so every run must have them in the same form.
+            written(() -> AtomicFiles.write(run.facts.directory().verdict(), masked.json(RunJson.verdict(result))));
             results.add(result);
         }
         if (results.get(0).conclusion() == Conclusion.EXPECTED && lease.isEmpty()) {

@@ -1,0 +1,165 @@
+package dev.minos.scenario.internal.record;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.minos.system.internal.spi.Secrets;
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Masks secrets in the files of runs that have been judged. A password may equal a word or a value of the run itself, so
+ * what Minos reads back as data stays as it is: scenarios, the names and commands in JSON, and all of a history but its
+ * errors. Pages are made from the masked files afterwards.
+ */
+public record MaskedFiles(Secrets secrets) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern STRING = Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")(\\s*:)?");
+    private static final Pattern XML_TEXT = Pattern.compile("(?<==\")[^\"<]*(?=\")|(?<=>)[^<]+");
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z]+([-/][a-z]+)*");
+    private static final Predicate<String> IS_DATA = Pattern.compile(
+                    "faults?|plan|struck|command|directory|scenario|run|started|key|value|expected")
+            .asMatchPredicate();
+    private static final Predicate<String> IS_LOG =
+            Pattern.compile("trace|logged|error|example").asMatchPredicate();
+    private static final String UNTOUCHED = ".*\\.(yaml|html)|(commands|compose|system-class)\\.txt";
+    private static final int CHUNK_BYTES = 1 << 20;
+    private static final int OVERLAP_BYTES = 1 << 14;
+
+    /** Masks a directory with any number of runs, whose nodes have stopped. Each file that cannot be masked is told. */
+    public void maskAll(Path directory, Consumer<String> told) {
+        if (!secrets.isEmpty()) {
+            visit(directory, false, told);
+        }
+    }
+
+    private void visit(Path path, boolean isOfNode, Consumer<String> told) {
+        String name = String.valueOf(path.getFileName());
+        try {
+            if (Files.isRegularFile(path, NOFOLLOW_LINKS)) {
+                mask(path, isOfNode ? "" : name);
+            } else if (isOfNode && name.matches("data(\\.whole|\\.saved)?|disk")) {
+                // The store's own data must still open.
+                secrets.configFiles().stream()
+                        .filter(file -> file.startsWith("data/"))
+                        .forEach(file -> visit(path.resolve(file.substring("data/".length())), true, told));
+            } else if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
+                boolean isHome =
+                        path.resolveSibling("").endsWith("nodes") && !Files.exists(path.resolve("scenario.yaml"));
+                try (Stream<Path> children = Files.list(path)) {
+                    children.toList().forEach(child -> visit(child, isOfNode || isHome, told));
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            told.accept("warning: secrets may be left in " + path + ": " + Reason.of(e));
+        }
+    }
+
+    private void mask(Path file, String name) throws IOException {
+        if (name.endsWith(".jsonl")) {
+            maskLines(file, name.equals("history.jsonl") ? field -> !field.equals("error") : IS_DATA);
+        } else if (name.equals("log-templates.json")) {
+            // Its fields are lines of a log.
+            AtomicFiles.write(file, strings(Files.readString(file), (field, string) -> false));
+        } else if (name.endsWith(".json")) {
+            AtomicFiles.write(file, json(Files.readString(file)));
+        } else if (name.endsWith(".xml")) {
+            AtomicFiles.write(
+                    file,
+                    XML_TEXT.matcher(Files.readString(file))
+                            .replaceAll(text -> Matcher.quoteReplacement(secrets.maskedQuote(text.group()))));
+        } else if (!name.matches(UNTOUCHED)) {
+            blank(file);
+        }
+    }
+
+    private void maskLines(Path file, Predicate<String> isData) throws IOException {
+        try (Stream<String> lines = Files.lines(file)) {
+            if (lines.allMatch(line -> line.equals(json(line, isData)))) {
+                return;
+            }
+        }
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        try (BufferedReader in = Files.newBufferedReader(file);
+                BufferedWriter out = Files.newBufferedWriter(part)) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                out.write(json(line, isData) + "\n");
+            }
+        }
+        AtomicFiles.move(part, file);
+    }
+
+    /** A log may have any bytes and any size. */
+    private void blank(Path file) throws IOException {
+        for (long position = 0; position < Files.size(file); position += CHUNK_BYTES) {
+            String chunk;
+            try (InputStream in = Files.newInputStream(file)) {
+                in.skipNBytes(position);
+                chunk = new String(in.readNBytes(CHUNK_BYTES + OVERLAP_BYTES), ISO_8859_1);
+            }
+            String blanked = secrets.mayBeIn(chunk) ? secrets.blanked(chunk) : chunk;
+            if (!blanked.equals(chunk)) {
+                try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+                    out.seek(position);
+                    out.write(blanked.getBytes(ISO_8859_1));
+                }
+            }
+        }
+    }
+
+    /** The same document, in the same layout, without secrets in its sentences. */
+    public String json(String text) {
+        return json(text, IS_DATA);
+    }
+
+    private String json(String text, Predicate<String> isData) {
+        return strings(
+                text,
+                (field, string) -> isData.test(field)
+                        || (NAME.matcher(string).matches() && (string.equals(field) || !IS_LOG.test(field))));
+    }
+
+    /** @param stays takes the name of the latest field, and a string, which may be that name */
+    private String strings(String text, BiPredicate<String, String> stays) {
+        if (!secrets.mayBeIn(text)) {
+            return text;
+        }
+        StringBuilder masked = new StringBuilder();
+        String field = "";
+        Matcher string = STRING.matcher(text);
+        while (string.find()) {
+            String value = decoded(string.group(1));
+            boolean isField = string.group(2) != null;
+            field = isField ? value : field;
+            String shown = stays.test(field, value) ? value : secrets.maskedQuote(value);
+            if (!shown.equals(value)) {
+                string.appendReplacement(
+                        masked, Matcher.quoteReplacement(TextNode.valueOf(shown) + (isField ? ":" : "")));
+            }
+        }
+        return string.appendTail(masked).toString();
+    }
+
+    private static String decoded(String literal) {
+        try {
+            return JSON.readTree(literal).asText();
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.minos.scenario.internal.record;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.minos.system.internal.spi.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MaskedFilesTest {
+    @ParameterizedTest
+    @CsvSource(delimiterString = " | ", quoteCharacter = '`', textBlock = """
+            history.jsonl | 3-17 | {"value":"3-17","error":"no 3-17"} | {"value":"3-17","error":"no ***"}
+            verdict.json | violated | {"outcome": "violated", "trace": ["violated"]} | {"outcome": "violated", "trace": ["***"]}
+            faults.jsonl | kill | {"fault":"kill n1","reason":"a\\nkill"} | {"fault":"kill n1","reason":"a\\n***"}
+            verdict.json | a"b-long | {"sentence":"got a\\"b-l… or a\\"b-long"} | {"sentence":"got … or ***"}
+            log-templates.json | sesame | {"sesame": 1} | {"***": 1}
+            junit.xml | name | <a name="a name">the name</a> | <a name="a ***">the ***</a>
+            junit.xml | a&b<c | <a>a&amp;b&lt;c</a> | <a>***</a>
+            scenario.yaml | kill | plan: [kill n1] | plan: [kill n1]
+            nodes/n1/node.log | größe | é größe é | é ******* é
+            nodes/n1/a.json | sesame | {"key":"sesame"} | {"key":"******"}
+            nodes/n1/data/journal | sesame | sesame | sesame
+            """)
+    void secretsAreMaskedAndDataStays(String name, String secret, String text, String expected, @TempDir Path run)
+            throws IOException {
+        Path file = run.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, text + "\n");
+
+        new MaskedFiles(new Secrets(Stream.of(secret), List.of())).maskAll(run, Assertions::fail);
+
+        assertEquals(expected + "\n", Files.readString(file));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.minos.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No file below {@code --out} has a secret of the system file, although the node logs it and crashes with it. */
+final class SecretsIT {
+    private static final String SECRET = "swordfish";
+    private static final String CRASH = """
+            print('using', os.environ['STORE_PASSWORD'])
+            if restarted: sys.exit('panic: the journal rejects ' + os.environ['STORE_PASSWORD'] + ' again')""";
+    private static final String LITERAL =
+            "environment: {STORE_PASSWORD: swordfish}\nfiles: {data/a.conf: 'login swordfish'}\n";
+
+    private ScriptedStore store = new ScriptedStore(Path.of(""));
+
+    @BeforeEach
+    void place(@TempDir Path directory) {
+        store = new ScriptedStore(directory);
+    }
+
+    @Test
+    void aRunReplaysWithItsOriginalFileOrSaysThatItNeedsIt() throws Exception {
+        Path original = store.write(CRASH, LITERAL);
+        store.minos(1, store.run());
+        Path run = store.runs().resolve("latest").toRealPath();
+        assertEquals(List.of(), leaks());
+
+        String replayed = store.minos(1, "replay " + run);
+        assertTrue(replayed.contains("1 of 1") && !replayed.contains("differs"), replayed);
+        assertEquals(List.of(), leaks());
+
+        Files.delete(original);
+        String refusal = store.minos(65, "replay " + run);
+        assertTrue(refusal.contains(original.toString()) && refusal.contains("--system"), refusal);
+    }
+
+    @Test
+    void aFileThatReadsAVariableIsCopiedAsItIs() throws Exception {
+        Path file = store.write("sys.exit('rejected ' + os.environ['A'])", "environment: {A: '{secret:MY_LOGIN}'}\n");
+        assertTrue(store.minos(65, "probe" + store.system()).contains("MY_LOGIN"));
+
+        store.minos(3, "probe" + store.system(), Map.of("MY_LOGIN", SECRET));
+        store.minos(3, store.run(), Map.of("MY_LOGIN", SECRET));
+
+        Path run = store.runs().resolve("latest");
+        assertEquals(Files.readString(file), Files.readString(run.resolve("system.yaml")));
+        assertTrue(Files.readString(run.resolve("nodes/n1/node.log")).contains("rejected ***"));
+        assertEquals(List.of(), leaks());
+    }
+
+    @Test
+    void aKnownFindingWhoseKeyHasTheSecretStaysKnown() throws Exception {
+        store.write(CRASH, LITERAL);
+        Path known = Files.writeString(store.directory().resolve("known.yaml"), """
+                old:
+                  reason: It is reported.
+                  symptoms: ["crashed/panic: the journal rejects swordfish again"]
+                  faults: [kill]
+                """);
+
+        store.minos(1, store.search().replace("--replays 0", "--replays 1"));
+        String again = store.minos(2, store.search().replace("30s", "4s") + " --known " + known);
+
+        assertTrue(again.contains("(old)"), again);
+        assertEquals(List.of(), leaks());
+    }
+
+    private List<Path> leaks() throws IOException {
+        try (Stream<Path> files = Files.walk(store.runs())) {
+            return files.filter(Files::isRegularFile).filter(SecretsIT::leaks).toList();
+        }
+    }
+
+    private static boolean leaks(Path file) {
+        try {
+            return Files.readString(file, ISO_8859_1).contains(SECRET);
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
