@@ -88,6 +88,7 @@ final class ArchitectureTest {
             entry(
                     "checker",
                     Set.of(
+                            "checker.internal.doubt",
                             "checker.internal.explain",
                             "checker.internal.interpret",
                             "checker.internal.model",

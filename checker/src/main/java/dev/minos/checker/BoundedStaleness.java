@@ -3,6 +3,7 @@ package dev.minos.checker;
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.RegisterCheck;
 import dev.minos.checker.internal.dispatch.Verdicts;
+import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.time.Duration;
@@ -44,6 +45,17 @@ public final class BoundedStaleness {
                 return CheckResult.of(new Verdict.Unknown(why, List.of(), 0));
             }
         }
+        long start = System.nanoTime();
+        return Doubts.applied(
+                decide(history, bound, options),
+                Duration.ofNanos(System.nanoTime() - start),
+                history,
+                options,
+                Doubts.Guarantee.WEAKER,
+                (other, limits) -> decide(other, bound, limits));
+    }
+
+    private static CheckResult decide(History history, Duration bound, CheckOptions options) {
         long start = System.nanoTime();
         long boundNanos = TimeUnit.NANOSECONDS.convert(bound);
         List<KeyResult> keys = RegisterCheck.check(history, new CheckRun(options, start, done -> {}), boundNanos);

@@ -1,6 +1,9 @@
 package dev.minos.checker;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param memoryBytes what the search may use for its tables, all keys together
  * @param threads how many keys to decide at a time
  * @param gracePeriod how long the check continues once a key is violated; null to decide every key within the timeout
+ * @param ignoredDoubts the doubts that leave a verdict as it is
  */
 public record CheckOptions(
         Model<?> model,
@@ -21,7 +25,8 @@ public record CheckOptions(
         Duration timeout,
         long memoryBytes,
         int threads,
-        @Nullable Duration gracePeriod) {
+        @Nullable Duration gracePeriod,
+        Set<Doubt.Kind> ignoredDoubts) {
     /** No check takes longer, and nanoseconds count no further than three times as far. */
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
@@ -37,12 +42,7 @@ public record CheckOptions(
             throw new IllegalArgumentException("the grace period must not be negative, but is " + gracePeriod);
         }
         gracePeriod = gracePeriod != null && gracePeriod.compareTo(LONGEST) > 0 ? LONGEST : gracePeriod;
-    }
-
-    /** Options for an exhaustive check: a violated key does not shorten the time of the others. */
-    public CheckOptions(
-            Model<?> model, Engine engine, FailedCas failedCas, Duration timeout, long memoryBytes, int threads) {
-        this(model, engine, failedCas, timeout, memoryBytes, threads, null);
+        ignoredDoubts = Set.copyOf(ignoredDoubts);
     }
 
     /**
@@ -52,7 +52,7 @@ public record CheckOptions(
      * @throws IllegalArgumentException if it is negative
      */
     public CheckOptions withGracePeriod(@Nullable Duration other) {
-        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, threads, other);
+        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, threads, other, ignoredDoubts);
     }
 
     /** The kv model, the cheapest engine, one minute, half of the heap, all cores. */
@@ -64,22 +64,36 @@ public record CheckOptions(
                 FailedCas.MISMATCH,
                 Duration.ofMinutes(1),
                 machine.maxMemory() / 2,
-                machine.availableProcessors());
+                machine.availableProcessors(),
+                null,
+                Set.of());
     }
 
     /** The same, for another model: one of {@link Models}, or your own. */
     public CheckOptions withModel(Model<?> other) {
-        return new CheckOptions(other, engine, failedCas, timeout, memoryBytes, threads, gracePeriod);
+        return new CheckOptions(other, engine, failedCas, timeout, memoryBytes, threads, gracePeriod, ignoredDoubts);
+    }
+
+    /** The same, but these doubts leave a verdict as it is, because the history is known to mean what was read. */
+    public CheckOptions ignoring(Doubt.Kind... doubts) {
+        Set<Doubt.Kind> more = new HashSet<>(ignoredDoubts);
+        more.addAll(List.of(doubts));
+        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, threads, gracePeriod, more);
+    }
+
+    /** The same, ignoring every doubt. */
+    public CheckOptions ignoringDoubts() {
+        return ignoring(Doubt.Kind.values());
     }
 
     /** The same, decided by another engine. */
     public CheckOptions withEngine(Engine other) {
-        return new CheckOptions(model, other, failedCas, timeout, memoryBytes, threads, gracePeriod);
+        return new CheckOptions(model, other, failedCas, timeout, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
     /** The same with another interpretation of a failed cas. */
     public CheckOptions withFailedCas(FailedCas other) {
-        return new CheckOptions(model, engine, other, timeout, memoryBytes, threads, gracePeriod);
+        return new CheckOptions(model, engine, other, timeout, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
     /**
@@ -88,7 +102,7 @@ public record CheckOptions(
      * @throws IllegalArgumentException if it is zero or negative
      */
     public CheckOptions withTimeout(Duration other) {
-        return new CheckOptions(model, engine, failedCas, other, memoryBytes, threads, gracePeriod);
+        return new CheckOptions(model, engine, failedCas, other, memoryBytes, threads, gracePeriod, ignoredDoubts);
     }
 
     /**
@@ -97,7 +111,7 @@ public record CheckOptions(
      * @throws IllegalArgumentException unless it is positive
      */
     public CheckOptions withMemoryBytes(long other) {
-        return new CheckOptions(model, engine, failedCas, timeout, other, threads, gracePeriod);
+        return new CheckOptions(model, engine, failedCas, timeout, other, threads, gracePeriod, ignoredDoubts);
     }
 
     /**
@@ -106,6 +120,6 @@ public record CheckOptions(
      * @throws IllegalArgumentException unless it is positive
      */
     public CheckOptions withThreads(int other) {
-        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, other, gracePeriod);
+        return new CheckOptions(model, engine, failedCas, timeout, memoryBytes, other, gracePeriod, ignoredDoubts);
     }
 }

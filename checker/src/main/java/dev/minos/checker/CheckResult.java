@@ -29,6 +29,7 @@ public final class CheckResult {
     private final List<String> warnings;
     private final Map<String, Number> figures;
     private final @Nullable Verdict verdict;
+    private final @Nullable Doubt doubt;
 
     private CheckResult(
             Validity validity,
@@ -44,6 +45,21 @@ public final class CheckResult {
         this.warnings = List.of();
         this.figures = Map.of();
         this.verdict = verdict;
+        this.doubt = null;
+    }
+
+    private CheckResult(CheckResult base, Doubt doubt, String reason) {
+        this.validity = Validity.UNKNOWN;
+        this.operations = base.operations;
+        this.anomalies = List.of();
+        this.reason = reason;
+        // Without keys, the details are verdicts themselves, such as the levels that hold.
+        this.details = base.verdict == null ? Map.of() : base.details;
+        this.warnings = base.warnings;
+        this.figures = base.figures;
+        this.verdict =
+                base.verdict == null ? null : new Verdict.Unknown(reason, base.verdict.keys(), base.verdict.nanos());
+        this.doubt = doubt;
     }
 
     private CheckResult(
@@ -56,6 +72,7 @@ public final class CheckResult {
         this.warnings = warnings;
         this.figures = figures;
         this.verdict = base.verdict;
+        this.doubt = base.doubt;
     }
 
     /**
@@ -123,8 +140,18 @@ public final class CheckResult {
         return new CheckResult(this, Collections.unmodifiableMap(more), warnings, figures);
     }
 
+    /** An unknown result if this one has the verdict that the doubt would reverse; otherwise this result. */
+    public CheckResult withDoubt(Doubt raised) {
+        if (validity != raised.about()) {
+            return this;
+        }
+        String found = anomalies.isEmpty() ? "" : ": " + anomalies.get(0).description();
+        String asRead = ". As read (--ignore-doubt " + raised.kind().text() + "), it is " + validity.text() + found;
+        return new CheckResult(this, raised, raised.text() + asRead);
+    }
+
     /**
-     * The same result with one more warning: something that makes the result doubtful without changing it, such as an
+     * The same result with one more warning: something worth knowing that cannot reverse the verdict, such as an
      * anomaly that the guarantee allows. A repeated warning counts once.
      *
      * @param warning a clause that fits after "warning: ", without a final period
@@ -166,6 +193,11 @@ public final class CheckResult {
     /** Why the result is unknown; null for the other results. */
     public @Nullable String reason() {
         return reason;
+    }
+
+    /** The doubt that makes the result unknown; null if there is none. */
+    public @Nullable Doubt doubt() {
+        return doubt;
     }
 
     /** The facts added by {@link #withDetail}, in that order. */

@@ -1,9 +1,5 @@
 package dev.minos.checker;
 
-import dev.minos.checker.internal.dispatch.CheckRun;
-import dev.minos.checker.internal.dispatch.InvariantCheck;
-import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.history.History;
 import java.util.function.IntConsumer;
 
@@ -39,14 +35,12 @@ public final class Invariants {
      * @param keysDone receives the progress, as in {@link Linearizability#check(History, CheckOptions, IntConsumer)}
      */
     public static CheckResult check(History history, CheckOptions options, IntConsumer keysDone) {
-        CheckRun run = new CheckRun(options.withGracePeriod(null), System.nanoTime(), keysDone);
-        if (!(ConfiguredModel.of(options.model()).base() instanceof InvariantModel<?> model)) {
+        if (!Models.invariant(options.model())) {
             throw new IllegalArgumentException(
                     "the model " + options.model().name() + " is no invariant; check it with Linearizability");
         }
-        Linearizability.requireFittingEngine(options);
         return history.size() == 0
                 ? CheckResult.unknown("there is nothing to check: the history has no operation")
-                : InvariantCheck.of(model.invariant(), history, options).result(run);
+                : Linearizability.result(history, options.withGracePeriod(null), keysDone);
     }
 }

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param engine what decided it: {@code zones}, {@code versions}, {@code search}, …
  * @param nanos how long that took, in total
  * @param explainNanos how much of it went into the counterexample: minimising and rechecking it
- * @param reason why it is unknown or what is impossible; empty when linearizable, except for a remark of an
- *     {@linkplain Models#invariant invariant}
+ * @param reason why it is unknown or what is impossible; empty when linearizable
  * @param witness when linearizable, a linearization: operation numbers in the history, in order; those that did not
  *     happen are left out
  * @param counterexample when violated

@@ -2,20 +2,25 @@ package dev.minos.checker;
 
 import dev.minos.checker.internal.dispatch.CheckRun;
 import dev.minos.checker.internal.dispatch.InvariantCheck;
+import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.dispatch.KnossosCheck;
 import dev.minos.checker.internal.dispatch.ModelCheck;
 import dev.minos.checker.internal.dispatch.RegisterCheck;
 import dev.minos.checker.internal.dispatch.Verdicts;
+import dev.minos.checker.internal.doubt.Doubts;
+import dev.minos.checker.internal.doubt.Doubts.Guarantee;
 import dev.minos.checker.internal.model.ConfiguredModel;
-import dev.minos.checker.internal.model.Doubts;
 import dev.minos.checker.internal.model.InvariantModel;
 import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.MultiRegisterModel;
+import dev.minos.checker.internal.model.SetDuplicates;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Values;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -32,7 +37,7 @@ import java.util.stream.IntStream;
  *
  * By locality (Herlihy and Wing 1990 §3) a history is linearizable if each key's part is, so keys are decided
  * independently, on all cores. A crash, a lack of memory or the deadline within one key makes that key unknown and
- * affects no other.
+ * affects no other. A verdict that another plausible reading of the history would reverse is unknown too: see {@link Doubt}.
  */
 public final class Linearizability {
     /** The engines that decide any model. */
@@ -57,39 +62,59 @@ public final class Linearizability {
      * @throws IllegalArgumentException if the model has no such operations, or the engine does not take the model
      */
     public static Verdict check(History history, CheckOptions options, IntConsumer keysDone) {
+        return Objects.requireNonNull(result(history, options, keysDone).verdict());
+    }
+
+    /** The same as a result, which also has the anomalies and the {@linkplain CheckResult#doubt doubt}. */
+    public static CheckResult result(History history, CheckOptions options, IntConsumer keysDone) {
+        long start = System.nanoTime();
+        return Doubts.applied(
+                decide(history, options, keysDone),
+                Duration.ofNanos(System.nanoTime() - start),
+                history,
+                options,
+                Models.invariant(options.model()) ? Guarantee.WEAKER : Guarantee.LINEARIZABILITY,
+                new Trial());
+    }
+
+    private static final class Trial implements Doubts.Check {
+        @Override
+        public CheckResult apply(History history, CheckOptions options) {
+            return decide(history, options, keys -> {});
+        }
+
+        @Override
+        public boolean keepsClientOrder(History history, CheckOptions options, Verdict pass, boolean isBrief) {
+            return !Models.invariant(options.model())
+                    && ModelCheck.keepsClientOrder(history, options, pass.keys(), isBrief ? Effort.LITTLE : Effort.ALL);
+        }
+    }
+
+    private static CheckResult decide(History history, CheckOptions options, IntConsumer keysDone) {
         long start = System.nanoTime();
         // Comparing engines needs the result of every key.
         boolean compares = options.engine().needsKnossos() || options.engine() == Engine.ALL;
         CheckRun run = new CheckRun(compares ? options.withGracePeriod(null) : options, start, keysDone);
         requireFittingEngine(options);
-        List<KeyResult> keys;
         if (ConfiguredModel.of(options.model()).base() instanceof InvariantModel<?> model) {
-            keys = InvariantCheck.of(model.invariant(), history, options).keys(run);
-        } else if (Models.register(options.model())) {
-            keys = registers(history, run);
-        } else {
-            keys = ModelCheck.check(options.model(), history, run);
+            return InvariantCheck.of(model.invariant(), history, options).result(run);
         }
-        return Verdicts.of(
-                keys, System.nanoTime() - start, Models.invariant(options.model()) ? "valid" : "linearizable");
+        List<KeyResult> keys = Models.register(options.model())
+                ? registers(history, run)
+                : ModelCheck.check(options.model(), history, run);
+        return CheckResult.of(Verdicts.of(keys, System.nanoTime() - start, "linearizable"));
     }
 
-    static void requireFittingEngine(CheckOptions options) {
+    private static void requireFittingEngine(CheckOptions options) {
         if (!Models.register(options.model()) && !SEARCHES.contains(options.engine())) {
             throw new IllegalArgumentException("the engine " + options.engine().label()
                     + " decides registers only, not " + options.model().name() + "; use search or auto");
         }
     }
 
-    /**
-     * What makes a pass of this history doubtful, for {@link CheckResult#withWarning}: no write has a value, a read of a
-     * set holds an element twice, a process releases another's lock, a fencing token or a version falls, an update
-     * returned something that a built-in model ignores, or a failed cas does not reach a model of your own.
-     *
-     * @throws IllegalArgumentException if an operation is malformed for the model
-     */
+    /** What the model allows but may surprise, for {@link CheckResult#withWarning}: a read of a set holds an element twice. */
     public static List<String> warnings(History history, CheckOptions options) {
-        return Doubts.of(history, options.model());
+        return SetDuplicates.warnings(history, options.model());
     }
 
     /**

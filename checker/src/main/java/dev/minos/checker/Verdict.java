@@ -44,7 +44,8 @@ public sealed interface Verdict {
     }
 
     /**
-     * No key is violated, but not all could be decided.
+     * No key is violated but not all could be decided, or there is a {@link Doubt}. After a doubt, the keys have their
+     * results for the history as it was read.
      *
      * @param reason why, how far the check got, and a suggested remedy
      */

@@ -74,7 +74,7 @@ public final class Histories {
 
     private static History readFrom(HistoryFile source, Naming naming, LongConsumer bytesRead) throws IOException {
         try {
-            return new GuessingReader(source).read(naming, bytesRead).history();
+            return new GuessingReader(source).read(naming, bytesRead);
         } catch (LinkageError e) {
             // A user's project may choose the version. Only JSON needs this one, so it is not checked in advance.
             if (PackageVersion.VERSION.getMinorVersion() >= 16) {

@@ -1,7 +1,9 @@
 package dev.minos.history;
 
 import dev.minos.history.internal.column.Columns;
+import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.column.HistoryDraft;
+import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Originals.Part;
 import java.util.Arrays;
 import java.util.Collections;
@@ -46,6 +48,7 @@ public final class History {
     private final List<String> nodeNames;
     private final List<Event> events;
     private final List<String> notes;
+    private final Origin origin;
 
     private History(
             Columns columns,
@@ -64,6 +67,20 @@ public final class History {
         this.nodeNames = names.get(2);
         this.events = events;
         this.notes = notes;
+        this.origin = Origin.NONE;
+    }
+
+    private History(History same, Columns columns, Origin origin) {
+        this.columns = columns;
+        this.values = same.values;
+        this.keys = same.keys;
+        this.errors = same.errors;
+        this.functionNames = same.functionNames;
+        this.modeNames = same.modeNames;
+        this.nodeNames = same.nodeNames;
+        this.events = same.events;
+        this.notes = same.notes;
+        this.origin = origin;
     }
 
     /** Takes over the columns of {@code draft}, which must not be added to afterwards. This method is not API. */
@@ -346,7 +363,29 @@ public final class History {
     public History withReadsOf(String mode) {
         int read = functionNames.indexOf(Operation.READ);
         int id = modeNames.indexOf(mode);
-        return select(i -> columns.f.get(i) != read || columns.mode.get(i) == id || columns.mode.get(i) == NONE);
+        return select(i -> columns.f.get(i) != read || columns.mode.get(i) == id || columns.mode.get(i) == NONE)
+                .with(origin.ofPart(other -> other.withReadsOf(mode)));
+    }
+
+    /** How the history was read. This method is not API. */
+    public Origin origin() {
+        return origin;
+    }
+
+    /** The same with another origin. This method is not API. */
+    public History with(Origin other) {
+        return new History(this, columns, other);
+    }
+
+    /** Null unless the events were sorted by time. This method is not API. */
+    public @Nullable EqualTimes equalTimes() {
+        return columns.ties;
+    }
+
+    /** The same as {@link EqualTimes#order} orders it. This method is not API. */
+    public History withOrderOf(int client, boolean perKey) {
+        EqualTimes ties = columns.ties;
+        return ties == null ? this : new History(this, ties.order(columns, perKey, client), origin);
     }
 
     /** The operations that {@code keep} accepts; positions, indexes, numbers of values and keys stay the same. */
@@ -363,14 +402,7 @@ public final class History {
 
     /** The operations {@code rows} (ascending), as a history. */
     public History select(int[] rows) {
-        return new History(
-                Columns.of(columns, rows),
-                values,
-                keys,
-                errors,
-                List.of(functionNames, modeNames, nodeNames),
-                events,
-                notes);
+        return new History(this, Columns.of(columns, rows), Origin.NONE);
     }
 
     /**

@@ -49,7 +49,7 @@ final class AppendSearchProperties {
     }
 
     private static String verdict(History history) {
-        CheckOptions options = CheckOptions.defaults().withModel(Models.named("kv-append"));
+        CheckOptions options = CheckOptions.defaults().ignoringDoubts().withModel(Models.named("kv-append"));
         return Linearizability.check(history, options.withThreads(1).withMemoryBytes(64 << 20))
                 .word();
     }

@@ -58,6 +58,7 @@ final class BusyModelsTest {
         return Linearizability.check(
                 history,
                 CheckOptions.defaults()
+                        .ignoringDoubts()
                         .withModel(Models.named(model))
                         .withThreads(1)
                         .withMemoryBytes(megabytes << 20));

@@ -3,16 +3,21 @@ package dev.minos.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Warnings about histories that pass. */
+/** The library leaves a verdict unknown if another plausible reading would reverse it. */
 final class DoubtsTest {
     private final HistoryBuilder clients = History.builder();
 
@@ -33,20 +38,89 @@ final class DoubtsTest {
                 warnings(model));
     }
 
-    @ParameterizedTest
-    @CsvSource({"kv,write", "kv-append,append", "set,add", "set-final,add", "queue,enqueue"})
-    void writesWithoutValues(String model, String f) {
-        clients.invoke(1, f, "x").ok(1).invoke(1, f, "y", "").ok(1);
-        assertTrue(warnings(model).get(0).startsWith("no write has a value"));
-        clients.invoke(1, f, "z", 0).ok(1);
-        assertEquals(List.of(), warnings(model));
+    private String reason(String model) {
+        CheckOptions options = CheckOptions.defaults().withModel(Models.named(model));
+        return String.valueOf(
+                Linearizability.result(clients.snapshot(), options, keys -> {}).reason());
+    }
+
+    @Test
+    void writesWithoutValues() {
+        clients.invoke(1, "write", "x").ok(1).invoke(1, "write", "y", "").ok(1);
+        clients.invoke(1, "read", "x").ok(1);
+        assertTrue(reason("kv").startsWith("no write has a value"));
+        clients.invoke(1, "write", "z", 0).ok(1);
+        assertEquals("null", reason("kv"));
     }
 
     @Test
     void stepsWithoutValues() {
-        clients.invoke(1, "txn", null, List.of(Arrays.asList("w", "x", null))).ok(1);
-        assertEquals(1, warnings("multi-register").size());
+        List<?> steps = List.of(Arrays.asList("w", "x", null), Arrays.asList("r", "x", null));
+        clients.invoke(1, "txn", null, steps).ok(1, steps);
+        assertTrue(reason("multi-register").startsWith("no write has a value"));
         clients.invoke(1, "txn", null, List.of(List.of("w", "x", 1))).ok(1);
-        assertEquals(List.of(), warnings("multi-register"));
+        assertEquals("null", reason("multi-register"));
+    }
+
+    /** A semicolon ends a line. The result is a verdict, or the name of a doubt. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            kv       | f,value,start,end;put,a,1,2;get,a,3,4;                                            | valid
+            kv       | f,value,start,end;put,a,1,2;                                                      | nothing-observed
+            kv       | f,value,start,end;put,a,1,;get,,3,4;                                              | nothing-observed
+            kv       | f,value,start,end;put,a,1,;put,b,3,;get,a,5,6;                                    | nothing-observed
+            kv       | f,value,start,end;put,a,1,;get,a,3,4;                                             | valid
+            kv       | f,value,start,end,error;put,a,1,2,;get,a,3,4,;get,,5,6,no such key;               | failed-operations
+            kv       | f,value,start,end,error;get,,1,2,no such key;put,a,3,4,;get,a,5,6,;               | valid
+            kv       | f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6,;                   | failed-operations
+            kv       | f,row,value,start,end;put,p,a,1,2;put,q,b,3,4;get,p,a,5,6;get,q,b,7,8;            | fields
+            kv       | f,value,start,end;get,(nil),1,2;put,a,3,4;get,a,5,6;                              | fields
+            kv       | f,value,start,end;put,a,1,2;get,(nil),3,4;                                        | invalid
+            kv       | f,value,start,end;get,b,1,2;put,a,3,4;get,a,5,6;                                  | invalid
+            kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;del,,b,5,6;get,,,7,8;             | valid
+            kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;put,c,a,5,6;get,,c,7,8;           | unused-results
+            kv       | f,value,output,start,end;put,a,,1,2;put,b,a,3,4;get,,a,7,8;                       | invalid
+            kv       | f,value,output,start,end;put,a,200,1,2;put,b,409,3,4;put,c,503,5,6;get,,a,7,8;    | unused-results
+            kv       | f,value,output,start,end;put,a,200,1,2;put,b,200,3,4;get,,a,7,8;                  | invalid
+            kv       | pid,f,value,start,end;1,put,a,1,2;1,put,b,3,4;1,get,a,4,5;                        | invalid
+            kv       | pid,f,value,start,end;1,get,a,4,5;1,put,b,3,4;1,put,a,1,2;                        | invalid
+            kv       | pid,f,value,start,end;1,put,a,1,2;1,put,b,3,4;2,get,a,4,5;                        | valid
+            kv       | pid,f,value,start,end;1,put,a,1,2;1,put,b,3,4;1,get,a,4,5;1,get,a,3,6;            | valid
+            kv       | pid,f,value,start,end;1,put,a,1,2;1,get,b,2,3;2,put,b,1,2;2,get,a,2,3;            | equal-times
+            kv       | pid,f,value,start,end;1,put,a,1,2;1,get,b,2,3;2,put,b,1,2;2,get,b,2,3;            | valid
+            kv       | pid,f,value,start,end;1,get,b,2,2;1,put,a,2,2;2,put,b,2,2;2,get,a,2,2;            | valid
+            kv       | f,start,end,value;put,1,2,ab;get,3,4,a                                            | torn-line
+            kv       | f,start,end,value;put,1,2,ab;get,3,4,a;                                           | invalid
+            kv       | f,start,end,value;put,1,2,a;put,3,4,b;get,5,6,a                                   | invalid
+            kv       | f,value,start,end,outcome;put,a,1,2,ok;get,a,5,6,ok;put,b,3,4                     | torn-line
+            kv       | f,value,start,end,outcome;put,a,1,2,ok;get,,3,4,ok;put,b,5,6                      | invalid
+            kv       | {:process 0 :type :invoke :f :write :value #object[x 1]};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value #object[x 2]} | object-identities
+            kv       | {:process 0 :type :invoke :f :write :value #object[x 1]};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read} | invalid
+            mutex    | pid,f,start,end;1,acquire,1,2;2,release,3,4;                                      | unused-results
+            mutex    | f,start,end;acquire,1,2;release,3,4;                                              | valid
+            mutex    | pid,f,output,start,end;1,acquire,5,1,2;1,release,,3,4;2,acquire,4,5,6;            | unused-results
+            mutex    | pid,f,output,start,end;1,acquire,5,1,2;1,release,,3,4;2,acquire,6,5,6;            | valid
+            mutex    | pid,f,output,start,end;1,acquire,5,1,2;2,acquire,6,5,6;                           | invalid
+            mutex    | pid,f,value,start,end;1,acquire,p,1,2;2,acquire,q,3,4;                            | fields
+            mutex    | pid,f,value,start,end;1,acquire,1,1,2;2,acquire,2,3,4;                            | invalid
+            set-full | f,value,start,end;add,1,1,2;read,"[1,7]",3,4;                                     | tolerated-anomalies
+            """)
+    void aFileGetsItsVerdictOrItsDoubt(String model, String lines, String expected, @TempDir Path directory)
+            throws IOException {
+        History history = Histories.read(Files.writeString(directory.resolve("history"), lines.replace(';', '\n')));
+        CheckOptions options = CheckOptions.defaults().withModel(Models.named(model));
+        CheckResult result = Linearizability.result(history, options, keys -> {});
+        Doubt doubt = result.doubt();
+        assertEquals(
+                expected,
+                doubt == null ? result.validity().text() : doubt.kind().text(),
+                result::toString);
+        if (doubt != null) {
+            assertEquals("unknown", Linearizability.check(history, options).word());
+            assertEquals(
+                    doubt.about(),
+                    Linearizability.result(history, options.ignoring(doubt.kind()), keys -> {})
+                            .validity());
+        }
     }
 }

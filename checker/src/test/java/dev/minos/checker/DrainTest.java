@@ -52,8 +52,10 @@ class DrainTest {
         history.invoke(1, "drain", null).invoke(2, "drain", null);
         history.ok(1, LongStream.range(0, 300).map(i -> 2 * i).boxed().toList());
         history.ok(2, LongStream.range(0, 300).map(i -> 2 * i + 1).boxed().toList());
-        CheckOptions options =
-                CheckOptions.defaults().withModel(Models.named("queue")).withThreads(1);
+        CheckOptions options = CheckOptions.defaults()
+                .ignoringDoubts()
+                .withModel(Models.named("queue"))
+                .withThreads(1);
         assertEquals(
                 "linearizable",
                 Linearizability.check(history.build(), options.withMemoryBytes(8 << 20))
@@ -182,6 +184,7 @@ class DrainTest {
     }
 
     private static Verdict check(History history) {
-        return Linearizability.check(history, CheckOptions.defaults().withModel(Models.named("queue")));
+        return Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withModel(Models.named("queue")));
     }
 }

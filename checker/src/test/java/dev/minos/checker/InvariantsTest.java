@@ -174,6 +174,7 @@ class InvariantsTest {
         return Linearizability.check(
                 history,
                 CheckOptions.defaults()
+                        .ignoringDoubts()
                         .withModel(Models.beginningWith(initial, Models.named(model)))
                         .withMemoryBytes(1 << 24)
                         .withThreads(1));

@@ -86,7 +86,8 @@ record Lies(String name, double unknownPercent, int count, LongFunction<@Nullabl
         double most = 0;
         for (int from : new int[] {200, OPERATIONS / 2, OPERATIONS - 200 - 3 * count}) {
             for (long seed = 1; seed <= seeds; seed++) {
-                Verdict verdict = Linearizability.check(history(seed, from), CheckOptions.defaults());
+                Verdict verdict = Linearizability.check(
+                        history(seed, from), CheckOptions.defaults().ignoringDoubts());
                 least = Math.min(least, verdict.nanos() / 1e6);
                 most = Math.max(most, verdict.nanos() / 1e6);
                 unknown += verdict instanceof Verdict.Unknown ? 1 : 0;

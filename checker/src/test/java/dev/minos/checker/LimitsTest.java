@@ -82,8 +82,8 @@ final class LimitsTest {
                 clients.invokeCas(op, "x", null, (long) chain.effect[op]);
             }
         }
-        Verdict verdict =
-                Linearizability.check(clients.build(), CheckOptions.defaults().withTimeout(Duration.ofSeconds(20)));
+        Verdict verdict = Linearizability.check(
+                clients.build(), CheckOptions.defaults().ignoringDoubts().withTimeout(Duration.ofSeconds(20)));
         assertInstanceOf(Verdict.Violated.class, verdict);
     }
 
@@ -116,7 +116,8 @@ final class LimitsTest {
     }
 
     private static String engines(History history, Engine engine) {
-        return Linearizability.check(history, CheckOptions.defaults().withEngine(engine))
+        return Linearizability.check(
+                        history, CheckOptions.defaults().ignoringDoubts().withEngine(engine))
                 .engines();
     }
 
@@ -125,8 +126,9 @@ final class LimitsTest {
         HistoryBuilder clients = History.builder().invoke(1, "write", "x", "a").ok(1);
         clients.invoke(2, "cas", "x", List.of("a", "b")).refuse(2, "a");
         History history = clients.build();
-        Verdict.Violated violated =
-                assertInstanceOf(Verdict.Violated.class, Linearizability.check(history, CheckOptions.defaults()));
+        Verdict.Violated violated = assertInstanceOf(
+                Verdict.Violated.class,
+                Linearizability.check(history, CheckOptions.defaults().ignoringDoubts()));
         assertEquals(
                 Counterexample.Kind.WRONG_REFUSAL, violated.counterexample().kind());
         assertEquals(List.of(2), violated.counterexample().indexes());
@@ -168,7 +170,7 @@ final class LimitsTest {
         List<KeyResult> results = PartCheck.run(
                 history,
                 history.byKey(),
-                new CheckRun(CheckOptions.defaults().withThreads(1), System.nanoTime(), keys -> {}),
+                new CheckRun(CheckOptions.defaults().ignoringDoubts().withThreads(1), System.nanoTime(), keys -> {}),
                 () -> {
                     if (made[0]++ == 0) {
                         throw new OutOfMemoryError("no room for the tables");
@@ -222,8 +224,8 @@ final class LimitsTest {
                 .build();
         for (Map.Entry<Engine, Limit> expected : Map.of(Engine.ZONES, Limit.WRITERS, Engine.VERSIONS, Limit.VERSIONS)
                 .entrySet()) {
-            Verdict verdict =
-                    Linearizability.check(twice, CheckOptions.defaults().withEngine(expected.getKey()));
+            Verdict verdict = Linearizability.check(
+                    twice, CheckOptions.defaults().ignoringDoubts().withEngine(expected.getKey()));
             assertEquals(expected.getValue(), verdict.keys().get(0).limit());
             assertTrue(assertInstanceOf(Verdict.Unknown.class, verdict)
                     .reason()
@@ -238,7 +240,7 @@ final class LimitsTest {
             List<Integer> counts = new ArrayList<>();
             Verdict verdict = Linearizability.check(
                     aWriteToEachOf(20),
-                    CheckOptions.defaults().withEngine(engine).withThreads(3),
+                    CheckOptions.defaults().ignoringDoubts().withEngine(engine).withThreads(3),
                     counts::add);
             assertEquals(engine == Engine.AUTO ? "linearizable" : "unknown", verdict.word());
             assertEquals(IntStream.rangeClosed(1, 20).boxed().toList(), counts);
@@ -282,7 +284,8 @@ final class LimitsTest {
                 .invoke(1, "write", "bad", 2L)
                 .ok(1)
                 .build();
-        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withModel(new Bottomless()));
+        Verdict verdict = Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withModel(new Bottomless()));
         Verdict.Unknown unknown = assertInstanceOf(Verdict.Unknown.class, verdict);
         assertEquals(
                 "1 of 2 keys (1 of 2 operations) are decided and linearizable; key bad is not, because the thread's"
@@ -293,7 +296,8 @@ final class LimitsTest {
     @Test
     void aSearchWithoutMemorySaysThatMoreMayHelp() {
         History history = new Workload(2_000, 1, 20, 50, 5, 5, 1).history();
-        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withMemoryBytes(1_000));
+        Verdict verdict = Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withMemoryBytes(1_000));
         Verdict.Unknown unknown = assertInstanceOf(Verdict.Unknown.class, verdict);
         assertEquals(
                 "the memory budget was used up (none of its " + verdict.operations()
@@ -312,7 +316,7 @@ final class LimitsTest {
         }
         History history = clients.build();
         Verdict verdict = Linearizability.check(
-                history, CheckOptions.defaults().withThreads(1).withTimeout(Duration.ofMinutes(1)));
+                history, CheckOptions.defaults().ignoringDoubts().withThreads(1).withTimeout(Duration.ofMinutes(1)));
         assertInstanceOf(Verdict.Linearizable.class, verdict);
     }
 
@@ -333,7 +337,7 @@ final class LimitsTest {
     void aTimeoutOfAThousandYearsIsNoOverflow() {
         Verdict verdict = Linearizability.check(
                 History.builder().invoke(1, "write", "x", 5L).ok(1).build(),
-                CheckOptions.defaults().withTimeout(Duration.ofDays(365_000)));
+                CheckOptions.defaults().ignoringDoubts().withTimeout(Duration.ofDays(365_000)));
         assertInstanceOf(Verdict.Linearizable.class, verdict);
     }
 
@@ -349,7 +353,9 @@ final class LimitsTest {
         clients.invoke(0, "acquire", null).ok(0).invoke(1, "acquire", null).ok(1);
         Verdict.Violated violated = assertInstanceOf(
                 Verdict.Violated.class,
-                Linearizability.check(clients.build(), CheckOptions.defaults().withModel(Models.named("mutex"))));
+                Linearizability.check(
+                        clients.build(),
+                        CheckOptions.defaults().ignoringDoubts().withModel(Models.named("mutex"))));
         Counterexample found = violated.counterexample();
         assertEquals(
                 List.of(200, 201),
@@ -375,6 +381,7 @@ final class LimitsTest {
                 Linearizability.check(
                         clients.build(),
                         CheckOptions.defaults()
+                                .ignoringDoubts()
                                 .withModel(Models.named("counter"))
                                 .withEngine(Engine.SEARCH)));
         Counterexample found = violated.counterexample();
@@ -406,8 +413,8 @@ final class LimitsTest {
     @Test
     void withoutTimeTheVerdictIsUnknownAndSaysWhy() {
         HistoryBuilder clients = History.builder().invoke(1, "write", "x", 5L).ok(1);
-        Verdict verdict =
-                Linearizability.check(clients.build(), CheckOptions.defaults().withTimeout(Duration.ofNanos(1)));
+        Verdict verdict = Linearizability.check(
+                clients.build(), CheckOptions.defaults().ignoringDoubts().withTimeout(Duration.ofNanos(1)));
         assertEquals(
                 "the time limit was reached (1 operation undecided); a longer timeout may help",
                 assertInstanceOf(Verdict.Unknown.class, verdict).reason());

@@ -19,7 +19,7 @@ final class LinearizabilityTest {
     private final HistoryBuilder clients = History.builder();
 
     private Verdict verdict() {
-        return Linearizability.check(clients.build(), CheckOptions.defaults());
+        return Linearizability.check(clients.build(), CheckOptions.defaults().ignoringDoubts());
     }
 
     private Counterexample counterexample() {
@@ -239,7 +239,8 @@ final class LinearizabilityTest {
     void knossosTellsHowToGetItWhereItIsNot() {
         assumeTrue(System.getenv(Knossos.CLASS_PATH) == null, "Knossos is here");
         History history = History.builder().invoke(1, "write", "x", 5L).ok(1).build();
-        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withEngine(Engine.KNOSSOS));
+        Verdict verdict = Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withEngine(Engine.KNOSSOS));
         assertEquals(
                 Knossos.HOW_TO_GET_IT,
                 assertInstanceOf(Verdict.Unknown.class, verdict).reason());
@@ -249,8 +250,8 @@ final class LinearizabilityTest {
     void allEnginesAgreeOnAStaleRead() {
         HistoryBuilder clients = History.builder().invoke(1, "write", "x", 5L).ok(1);
         clients.invoke(1, "write", "x", 6L).ok(1).invoke(1, "read", "x").ok(1, 5L);
-        Verdict verdict =
-                Linearizability.check(clients.build(), CheckOptions.defaults().withEngine(Engine.ALL));
+        Verdict verdict = Linearizability.check(
+                clients.build(), CheckOptions.defaults().ignoringDoubts().withEngine(Engine.ALL));
         assertInstanceOf(Verdict.Violated.class, verdict);
         assertTrue(verdict.engines().contains("zones+search+frontier"), verdict.engines());
     }

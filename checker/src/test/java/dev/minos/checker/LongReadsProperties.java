@@ -62,7 +62,7 @@ class LongReadsProperties {
     @Property(tries = 400)
     void elementsThatEveryReadHasChangeNoVerdict(@ForAll long seed) {
         for (String model : List.of("set", "set-full", "set-final")) {
-            CheckOptions options = CheckOptions.defaults().withModel(Models.named(model));
+            CheckOptions options = CheckOptions.defaults().ignoringDoubts().withModel(Models.named(model));
             String searched = Linearizability.check(history(seed, 1), options.withEngine(Engine.SEARCH))
                     .word();
             assertEquals(

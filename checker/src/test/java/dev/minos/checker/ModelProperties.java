@@ -124,7 +124,8 @@ public final class ModelProperties {
             assertTrue(new ModelProof<>(model, normal, UNLIMITED).holds(finding.order()), operations::toString);
         }
         Verdict verdict = Linearizability.check(
-                history, CheckOptions.defaults().withModel(model).withThreads(1));
+                history,
+                CheckOptions.defaults().ignoringDoubts().withModel(model).withThreads(1));
         assertEquals(truth ? "linearizable" : "violated", verdict.word(), () -> model.name() + operations);
     }
 

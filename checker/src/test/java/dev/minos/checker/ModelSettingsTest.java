@@ -214,6 +214,6 @@ class ModelSettingsTest {
     }
 
     private static CheckOptions options(Model<?> model) {
-        return CheckOptions.defaults().withModel(model).withThreads(1);
+        return CheckOptions.defaults().ignoringDoubts().withModel(model).withThreads(1);
     }
 }

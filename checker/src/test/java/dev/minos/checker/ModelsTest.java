@@ -24,12 +24,13 @@ final class ModelsTest {
             client.invoke(0, String.valueOf(calls[i]), null, calls[i + 1]);
             client.ok(0, calls[i + 2]);
         }
-        CheckOptions options = CheckOptions.defaults().withModel(Models.named(model));
+        CheckOptions options = CheckOptions.defaults().ignoringDoubts().withModel(Models.named(model));
         return Linearizability.check(client.build(), options) instanceof Verdict.Linearizable;
     }
 
     private static Verdict check(HistoryBuilder clients, String model) {
-        return Linearizability.check(clients.build(), CheckOptions.defaults().withModel(Models.named(model)));
+        return Linearizability.check(
+                clients.build(), CheckOptions.defaults().ignoringDoubts().withModel(Models.named(model)));
     }
 
     @Test
@@ -77,11 +78,15 @@ final class ModelsTest {
 
     @Test
     void aRegisterMayBeginWithAValue() {
-        CheckOptions zero = CheckOptions.defaults().withModel(Models.beginningWith(0L, Models.named("cas-register")));
+        CheckOptions zero = CheckOptions.defaults()
+                .ignoringDoubts()
+                .withModel(Models.beginningWith(0L, Models.named("cas-register")));
         HistoryBuilder clients = History.builder().invoke(0, "read", null).ok(0, 0L);
         clients.invokeCas(0, null, 0L, 3L).ok(0).invoke(0, "read", null).ok(0, 3L);
         assertInstanceOf(Verdict.Linearizable.class, Linearizability.check(clients.build(), zero));
-        assertInstanceOf(Verdict.Violated.class, Linearizability.check(clients.build(), CheckOptions.defaults()));
+        assertInstanceOf(
+                Verdict.Violated.class,
+                Linearizability.check(clients.build(), CheckOptions.defaults().ignoringDoubts()));
         // Nobody ever names what was there at first.
         History nothing = History.builder().invoke(0, "read", null).ok(0, null).build();
         assertInstanceOf(Verdict.Violated.class, Linearizability.check(nothing, zero));
@@ -148,7 +153,7 @@ final class ModelsTest {
                 .event("other", "invoke", "acquire", null)
                 .event("other", "ok", "acquire", null)
                 .build();
-        CheckOptions options = CheckOptions.defaults().withModel(Models.named("mutex"));
+        CheckOptions options = CheckOptions.defaults().ignoringDoubts().withModel(Models.named("mutex"));
         assertThrows(IllegalArgumentException.class, () -> Linearizability.check(history, options));
     }
 

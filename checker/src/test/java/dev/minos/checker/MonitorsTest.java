@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The monitors through the public API: long histories, the sentences, and the grace period. */
 final class MonitorsTest {
     private static Verdict check(History history, String model) {
-        return Linearizability.check(history, CheckOptions.defaults().withModel(Models.named(model)));
+        return Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withModel(Models.named(model)));
     }
 
     private static Counterexample counterexample(History history, String model) {
@@ -175,6 +176,7 @@ final class MonitorsTest {
         IntStream.range(0, 40).forEach(clients::ok);
         clients.invoke(0, "read", "hard").ok(0, "x".repeat(1_601));
         CheckOptions options = CheckOptions.defaults()
+                .ignoringDoubts()
                 .withModel(Models.named("kv-append"))
                 .withEngine(Engine.SEARCH)
                 .withThreads(1);

@@ -70,7 +70,8 @@ final class NondeterministicModelProperties {
                 IntStream.range(0, history.size()).mapToObj(history::operation).toList();
         boolean valid = model.initial().stream().anyMatch(state -> model.explains(state, all));
         Verdict verdict = Linearizability.check(
-                history, CheckOptions.defaults().withModel(model).withThreads(1));
+                history,
+                CheckOptions.defaults().ignoringDoubts().withModel(model).withThreads(1));
         assertEquals(valid ? "linearizable" : "violated", verdict.word());
         Statistics.collect(valid);
         Statistics.coverage(seen -> seen.check(valid).percentage(share -> share < 95));

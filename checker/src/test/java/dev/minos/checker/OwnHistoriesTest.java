@@ -45,10 +45,10 @@ final class OwnHistoriesTest {
         assertEquals(
                 own.indeterminate(),
                 history.select(op -> history.outcome(op) == Outcome.INFO).size());
-        assertFalse(Linearizability.isVacuous(history, CheckOptions.defaults()));
+        assertFalse(Linearizability.isVacuous(history, CheckOptions.defaults().ignoringDoubts()));
         for (Engine engine : List.of(Engine.AUTO, Engine.ZONES, Engine.SEARCH)) {
-            Verdict verdict =
-                    Linearizability.check(history, CheckOptions.defaults().withEngine(engine));
+            Verdict verdict = Linearizability.check(
+                    history, CheckOptions.defaults().ignoringDoubts().withEngine(engine));
             assertEquals(own.verdict(), verdict.word(), engine.label());
         }
         assertEquals(own.verdict(), Replay.of(history).decision().name().toLowerCase(Locale.ROOT), "online");
@@ -59,8 +59,9 @@ final class OwnHistoriesTest {
     @MethodSource(INDEX)
     void theVerdictHoldsByTheDefinition(OwnHistory own) throws IOException {
         History history = own.read();
-        for (KeyResult key :
-                Linearizability.check(history, CheckOptions.defaults()).keys()) {
+        for (KeyResult key : Linearizability.check(
+                        history, CheckOptions.defaults().ignoringDoubts())
+                .keys()) {
             List<Operation> operations = IntStream.range(0, history.size())
                     .mapToObj(history::operation)
                     .filter(op -> Objects.equals(op.key(), key.key()))

@@ -17,7 +17,9 @@ final class RepeatedValuesTest {
     private static final int MIDDLE = Lies.OPERATIONS / 2;
 
     private static Counterexample violated(History history) {
-        return assertInstanceOf(Verdict.Violated.class, Linearizability.check(history, CheckOptions.defaults()))
+        return assertInstanceOf(
+                        Verdict.Violated.class,
+                        Linearizability.check(history, CheckOptions.defaults().ignoringDoubts()))
                 .counterexample();
     }
 
@@ -55,7 +57,8 @@ final class RepeatedValuesTest {
     private static int violatedAndSmall(Lies lies, int seeds) {
         int violated = 0;
         for (long seed = 1; seed <= seeds; seed++) {
-            Verdict verdict = Linearizability.check(lies.history(seed, MIDDLE), CheckOptions.defaults());
+            Verdict verdict = Linearizability.check(
+                    lies.history(seed, MIDDLE), CheckOptions.defaults().ignoringDoubts());
             assertFalse(verdict instanceof Verdict.Unknown, () -> ((Verdict.Unknown) verdict).reason());
             if (verdict instanceof Verdict.Violated v) {
                 violated++;
@@ -68,7 +71,8 @@ final class RepeatedValuesTest {
     @Test
     void withoutTimeItIsUnknownAndNoHang() {
         Verdict verdict = Linearizability.check(
-                Lies.LONG_STALE.history(2, MIDDLE), CheckOptions.defaults().withTimeout(Duration.ofNanos(1)));
+                Lies.LONG_STALE.history(2, MIDDLE),
+                CheckOptions.defaults().ignoringDoubts().withTimeout(Duration.ofNanos(1)));
         assertInstanceOf(Verdict.Unknown.class, verdict);
     }
 }

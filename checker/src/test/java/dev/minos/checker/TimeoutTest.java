@@ -17,6 +17,7 @@ import dev.minos.checker.txn.TransactionModel;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -65,13 +66,11 @@ class TimeoutTest {
         List<IsolationLevel> levels = List.of(IsolationLevel.SERIALIZABLE);
         assertEquals(
                 Validity.UNKNOWN,
-                Isolation.check(history, model, levels, NO_TIME)
-                        .resultEvenIfVacuous()
-                        .validity());
+                Isolation.check(history, model, levels, NO_TIME).result().validity());
         assertEquals(
                 Validity.VALID,
                 Isolation.check(history, model, levels, Duration.ofHours(1))
-                        .resultEvenIfVacuous()
+                        .result()
                         .validity());
     }
 
@@ -80,17 +79,22 @@ class TimeoutTest {
         History history = history("bank");
         assertEquals(
                 Validity.UNKNOWN,
-                Bank.check(history, Bank.Options.defaults(), NO_TIME).validity());
+                Bank.check(
+                                history,
+                                Bank.Options.defaults(),
+                                CheckOptions.defaults().withTimeout(NO_TIME))
+                        .validity());
         assertEquals(
                 Validity.VALID,
-                Bank.check(history, Bank.Options.defaults(), Duration.ofHours(1))
+                Bank.check(history, Bank.Options.defaults(), CheckOptions.defaults())
                         .validity());
     }
 
     private static History history(String model) {
         HistoryBuilder to = History.builder();
         for (long i = 1; i <= 1500; i++) {
-            List<?> steps = List.of(List.of(model.equals("LIST_APPEND") ? "append" : "w", i, i));
+            List<?> steps =
+                    List.of(Arrays.asList("r", i, null), List.of(model.equals("LIST_APPEND") ? "append" : "w", i, i));
             switch (model) {
                 case "kv", "register", "cas-register", "kv-append" ->
                     to.invoke(0, "write", null, "v" + i).ok(0);

@@ -134,7 +134,7 @@ class RowFormatsTest extends HistoryFileFixture {
         assertNotEquals(history.process(0), history.process(1));
     }
 
-    /** The definition: a precedes b exactly if a ends strictly before b starts, also within one process. */
+    /** The definition: a precedes b if a ends strictly before b starts. Only within a process may equal times do. */
     @Test
     void theOrderOfEventsIsThatOfTheIntervals() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
@@ -151,8 +151,10 @@ class RowFormatsTest extends HistoryFileFixture {
                 int[] first = rows[history.index(a) - 2];
                 assertEquals(first[0], history.process(a));
                 for (int b = 0; b < rows.length; b++) {
-                    boolean precedes = first[2] < rows[history.index(b) - 2][1];
-                    assertEquals(precedes, history.completed(a) < history.invoked(b), text.toString());
+                    int[] second = rows[history.index(b) - 2];
+                    if (first[0] != second[0] || first[2] != second[1]) {
+                        assertEquals(first[2] < second[1], history.completed(a) < history.invoked(b), text.toString());
+                    }
                 }
             }
         }

@@ -3,6 +3,7 @@ package dev.minos.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Models;
 import dev.minos.history.internal.format.HistoryFile;
@@ -83,36 +84,41 @@ final class UpdateResultsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kv             | write   | 5           | 7 8              | 1
-            kv             | write   | 5           | false            | 1
-            kv             | write   | 5           | null true "OK"   | 0
-            kv             | write   | 5           | 5 5              | 0
-            kv             | write   | 5           | null 5           | 1
-            kv             | write   | "a"         | "a" ""           | 1
-            set            | add     | 5           | 5 5              | 0
-            set            | add     | 5           | null 5           | 1
-            kv             | delete  | null        | true             | 1
-            kv             | cas     | [1,0]       | 0                | 1
-            kv             | cas     | [1,2]       | true false [1,2] | 0
-            kv-append      | write   | "a"         | "b"              | 1
-            set            | add     | 5           | 1                | 1
-            set            | add     | 5           | true false 5     | 0
-            set-full       | add     | 5           | false            | 1
-            queue          | enqueue | 5           | "full"           | 1
-            mutex          | acquire | null        | "busy"           | 1
-            multi-register | write   | [["w",1,2]] | 3                | 1
+            kv             | write   | 5           | 7 8              | true
+            kv             | write   | 5           | false            | true
+            kv             | write   | 5           | null true "OK"   | false
+            kv             | write   | 5           | 5 5              | false
+            kv             | write   | 5           | null 5           | false
+            kv             | write   | 5           | null 5 null      | true
+            kv             | write   | 5           | 1 2 3 4 6 7 8 9 10 | false
+            kv             | write   | 5           | 1 2 3 4 6 7 9 8 10 | true
+            kv             | write   | "a"         | "a" ""           | true
+            set            | add     | 5           | 5 5              | false
+            set            | add     | 5           | null 5           | true
+            kv             | delete  | null        | false            | false
+            kv             | delete  | null        | true             | true
+            kv             | cas     | [null,0]    | 0                | true
+            kv             | cas     | [null,2]    | true false       | false
+            kv-append      | write   | "a"         | "b"              | true
+            set            | add     | 5           | 1                | true
+            set            | add     | 5           | true false 5     | false
+            queue          | enqueue | 5           | "full"           | true
+            mutex          | acquire | null        | "busy"           | true
+            multi-register | write   | [["w",1,2]] | 3                | true
             """)
-    void aBuiltInModelNamesTheResultsThatItIgnores(
-            String model, String f, String argument, String results, int count, @TempDir Path directory)
+    void aResultThatABuiltInModelCannotExplainIsADoubt(
+            String model, String f, String argument, String results, boolean isDoubted, @TempDir Path directory)
             throws IOException {
         History history = read(directory, EVENTS, f, argument, results);
-        List<String> warnings =
-                Linearizability.warnings(history, CheckOptions.defaults().withModel(Models.named(model)));
+        CheckOptions options =
+                CheckOptions.defaults().withModel(Models.named(model)).ignoring(Doubt.Kind.NOTHING_OBSERVED);
         assertEquals(
-                count,
-                warnings.stream()
-                        .filter(text -> text.contains("ignores the result"))
-                        .count());
+                isDoubted ? "unknown" : "linearizable",
+                Linearizability.check(history, options).word());
+        assertEquals(
+                "linearizable",
+                Linearizability.check(history, options.ignoring(Doubt.Kind.UNUSED_RESULTS))
+                        .word());
     }
 
     @ParameterizedTest

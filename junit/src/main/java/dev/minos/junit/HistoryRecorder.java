@@ -2,6 +2,7 @@ package dev.minos.junit;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
@@ -12,6 +13,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
+import dev.minos.history.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,12 +50,14 @@ public final class HistoryRecorder {
     private final ThreadLocal<Integer> process = ThreadLocal.withInitial(this::newProcess);
     // All under this object's lock; the order of the calls is that of the events.
     private final HistoryBuilder events = History.builder();
+    private CheckOptions options;
     private int processes;
     private boolean judged;
     private @Nullable RuntimeException unrecorded;
 
     private HistoryRecorder(Model<?> model) {
         this.model = model;
+        options = CheckOptions.defaults().withModel(model).withTimeout(PATIENCE);
     }
 
     /**
@@ -74,18 +78,24 @@ public final class HistoryRecorder {
         return new HistoryRecorder(model);
     }
 
+    /** Lets the test pass despite these doubts, for instance if writes return something that has no meaning. */
+    public synchronized HistoryRecorder ignoring(Doubt.Kind... doubts) {
+        options = options.ignoring(doubts);
+        return this;
+    }
+
     /** A read that returns what the key holds, null where it is absent. */
     public <T extends @Nullable Object> T read(@Nullable Object key, Callable<T> operation) throws Exception {
         return call(Operation.READ, key, null, operation);
     }
 
-    /** A write. The built-in models ignore its return value; a model of yours gets it as the result. */
+    /** A write. It returns nothing, the previous value or a version; a model of yours gets that as the result. */
     public <T extends @Nullable Object> T write(@Nullable Object key, @Nullable Object value, Callable<T> operation)
             throws Exception {
         return call(Operation.WRITE, key, value, operation);
     }
 
-    /** Deletes the key. The built-in models ignore its return value; a model of yours gets it as the result. */
+    /** Deletes the key. It returns nothing, the previous value or whether there was one. */
     public <T extends @Nullable Object> T delete(@Nullable Object key, Callable<T> operation) throws Exception {
         return call(Operation.DELETE, key, null, operation);
     }
@@ -124,7 +134,7 @@ public final class HistoryRecorder {
         T result = run(caller, operation);
         try {
             synchronized (this) {
-                now().ok(caller, ignoresResult(f) ? null : result);
+                now().ok(caller, isResponseObject(f, result) ? null : result);
             }
         } catch (IllegalArgumentException noValueOfAHistory) {
             unknown(caller);
@@ -133,9 +143,18 @@ public final class HistoryRecorder {
         return result;
     }
 
-    private boolean ignoresResult(String f) {
-        return (f.equals(Operation.WRITE) || f.equals(Operation.DELETE))
-                && ConfiguredModel.of(model).isBuiltIn();
+    /** A built-in model cannot tell anything from an object of a client library that a write or a delete returns. */
+    private boolean isResponseObject(String f, @Nullable Object result) {
+        if (!(f.equals(Operation.WRITE) || f.equals(Operation.DELETE))
+                || !ConfiguredModel.of(model).isBuiltIn()) {
+            return false;
+        }
+        try {
+            Object unused = Values.canonical(result);
+            return false;
+        } catch (IllegalArgumentException noValueOfAHistory) {
+            return true;
+        }
     }
 
     private int invoke(String f, @Nullable Object key, @Nullable Object argument) {
@@ -210,11 +229,13 @@ public final class HistoryRecorder {
 
     /**
      * Fails with a sentence, a picture and the path of the recorded history when what was recorded is not linearizable,
-     * when it cannot be decided, and when nothing was read or compared: a test without an observation proves nothing.
+     * when it cannot be decided, and when there is a {@link Doubt}, for instance because nothing was observed.
      * It also fails if an operation could not be recorded, even if the test caught that exception.
      */
     public void assertLinearizable() {
+        CheckOptions wanted;
         synchronized (this) {
+            wanted = options;
             judged = true;
             if (unrecorded != null) {
                 throw new AssertionFailedError(
@@ -222,17 +243,12 @@ public final class HistoryRecorder {
             }
         }
         History recorded = history();
-        Verdict verdict = Linearizability.check(
-                recorded, CheckOptions.defaults().withModel(model).withTimeout(PATIENCE));
+        Verdict verdict = Linearizability.check(recorded, wanted);
         if (verdict.operations() == 0) {
             throw new AssertionFailedError("No operation was recorded, so linearizability was not checked.");
         }
         if (verdict instanceof Verdict.Violated violated) {
             throw new AssertionFailedError(text(violated.counterexample(), recorded));
-        }
-        if (Linearizability.isVacuous(recorded, CheckOptions.defaults().withModel(model))) {
-            throw new AssertionFailedError(
-                    "No successful operation read or compared a value, so linearizability was not checked.");
         }
         if (verdict instanceof Verdict.Unknown unknown) {
             throw new AssertionFailedError("The linearizability check is inconclusive: " + unknown.reason()

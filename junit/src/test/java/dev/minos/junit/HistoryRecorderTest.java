@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Model;
 import dev.minos.checker.Verdict;
@@ -161,7 +162,7 @@ final class HistoryRecorderTest {
                         throw new IOException("no connection");
                     }));
         }
-        assertTrue(failure(history).startsWith("No successful operation read or compared a value"));
+        assertTrue(failure(history).contains("there is nothing to check"));
     }
 
     @Test
@@ -173,7 +174,7 @@ final class HistoryRecorderTest {
                 () -> history.read("k", () -> {
                     throw new IOException("no connection");
                 }));
-        assertTrue(failure(history).startsWith("No successful operation read or compared a value"));
+        assertTrue(failure(history).contains("there is nothing to check"));
         history.read("k", () -> "a");
         history.assertLinearizable();
     }
@@ -319,6 +320,22 @@ final class HistoryRecorderTest {
         history.call("dequeue", null, null, stack::pop);
         String said = failure(history);
         kept(said);
+    }
+
+    @Test
+    void previousValuesAreChecked() throws Exception {
+        HistoryRecorder history = HistoryRecorder.ofMap();
+        Map<String, String> map = new HashMap<>();
+        history.write("k", "a", () -> map.put("k", "a"));
+        history.write("k", "b", () -> map.put("k", "b"));
+        history.delete("k", () -> map.remove("k"));
+        history.read("k", () -> map.get("k"));
+        history.assertLinearizable();
+
+        history.write("k", "c", () -> "b");
+        String said = failure(history);
+        assertTrue(said.contains("inconclusive"), said);
+        history.ignoring(Doubt.Kind.UNUSED_RESULTS).assertLinearizable();
     }
 
     @Test

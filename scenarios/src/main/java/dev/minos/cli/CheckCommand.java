@@ -1,6 +1,7 @@
 package dev.minos.cli;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Engine;
 import dev.minos.checker.FailedCas;
 import dev.minos.checker.NilRead;
@@ -98,8 +99,9 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--consistency",
             paramLabel = "LEVEL",
             split = ",",
-            description = "Isolation levels that transactions must satisfy, by Elle's names, such as read-committed,"
-                    + " snapshot-isolation or serializable. Default: strict-serializable.")
+            description =
+                    "Isolation levels that transactions must satisfy, by Elle's names, such as read-committed,"
+                            + " snapshot-isolation or serializable. Default: strict-serializable, or strong-session-serializable for a format without times.")
     private List<String> consistency = new ArrayList<>();
 
     @Option(
@@ -127,8 +129,14 @@ public final class CheckCommand implements Callable<Integer> {
     private String nilRead = "absent";
 
     @Option(
-            names = "--fail-on-vacuous",
-            description = "Exit 2 (unknown) if nothing was observed, for instance because every read failed.")
+            names = "--ignore-doubt",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Keep the verdict although this doubt could reverse it. An unknown verdict names its doubt"
+                    + " (docs/reference/history-format.md).")
+    private List<String> ignoredDoubts = new ArrayList<>();
+
+    @Option(names = "--fail-on-vacuous", description = "Exit 2 (unknown) if nothing was observed. This is the default.")
     private boolean failOnVacuous;
 
     @Option(names = "--independent", description = "Read values as Jepsen's [key value] tuples.")
@@ -329,6 +337,10 @@ public final class CheckCommand implements Callable<Integer> {
             CheckOptions options = CheckOptions.defaults()
                     .withEngine(Engine.named(engine))
                     .withFailedCas(failedCas())
+                    .ignoring(ignoredDoubts.stream()
+                            .map(Doubt.Kind::named)
+                            .filter(kind -> !failOnVacuous || kind != Doubt.Kind.NOTHING_OBSERVED)
+                            .toArray(Doubt.Kind[]::new))
                     .withTimeout(timeout())
                     .withGracePeriod(exhaustive || measure ? null : GRACE_PERIOD);
             return new HistoryJudge(
@@ -342,7 +354,6 @@ public final class CheckCommand implements Callable<Integer> {
                     mode,
                     maxStaleness(),
                     measure ? Depth.MEASURES : Depth.VERDICT,
-                    failOnVacuous,
                     progress);
         } catch (IllegalArgumentException | UsageException e) {
             throw usage(String.valueOf(e.getMessage()));

@@ -231,13 +231,13 @@ class CheckCommandTest {
     }
 
     @Test
-    void aForeignHistoryInWhichNothingHappenedIsLinearizableAndSaysSo() throws IOException {
+    void aForeignHistoryInWhichNothingHappenedIsUnknown() throws IOException {
         Path edn = directory.resolve("history.edn");
         Files.writeString(edn, """
                 {:process 1, :type :invoke, :f :write, :value ["x" "v1"]}
                 {:process 1, :type :info, :f :write, :value ["x" "v1"]}
                 """);
-        assertEquals(0, check(edn.toString()));
+        assertEquals(2, check(edn.toString()));
         assertTrue(out.toString().contains("no operation is known to have happened"), out.toString());
     }
 

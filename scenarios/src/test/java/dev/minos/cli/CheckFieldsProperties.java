@@ -75,9 +75,7 @@ class CheckFieldsProperties {
 
         String stated = check(text, rules);
         assertEquals(verdict, stated.charAt(0), stated);
-        String ofDeletes = "ignores whether a delete found its key";
-        assertEquals(text.contains("\"del"), stated.contains(ofDeletes), stated);
-        assertFalse(stated.replace(ofDeletes, "").contains("ignore"), stated);
+        assertFalse(stated.contains("ignore"), stated);
     }
 
     /** Operations that follow one another on two keys, with lost writes that are flagged and Go's "" for an absent key. */
@@ -92,6 +90,7 @@ class CheckFieldsProperties {
                             ? "get"
                             : List.of("put", "put", "get", "get", "del").get(random.nextInt(5));
             boolean lost = i > 3 && i < 36 && f.equals("put") && random.nextInt(4) == 0;
+            boolean found = !f.equals("put") && !store.getOrDefault(key, "").isEmpty();
             if (!lost && !f.equals("get")) {
                 store.put(key, f.equals("put") ? "v" + i : "");
             }
@@ -112,7 +111,7 @@ class CheckFieldsProperties {
                     "info",
                     lost,
                     "absent",
-                    f.equals("get") && !value.isEmpty()));
+                    found));
         }
         return rows;
     }
@@ -151,9 +150,9 @@ class CheckFieldsProperties {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             what,value,start,end;put,a,1,2;get,a,3,4                                 |                       | ^0.*from "what"
-            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               |                       | ^0.*found nothing
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               |                       | ^2.*found nothing
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,gone: 7               | absent=error:gone: 7  | ^1
-            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,EOF;put,b,7,8,EOF     |                       | ^0(?!.*warning).*reads that failed
+            f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,EOF;put,b,7,8,EOF     |                       | ^0
             f,value,start,end,ok;put,a,1,2,true;get,,5,6,false                       | absent=ok:false       | ^1
             f,value,start,end,hit,err;put,a,1,2;get,a,3,4,true;get,,5,6,false,reset  | absent=hit:false      | ^0
             f,value,start,end,err;put,a,1,2;get,a,3,4;get,,5,6,reset                 | absent=value:         | ^0
@@ -161,26 +160,26 @@ class CheckFieldsProperties {
             f,value,start,end;put,a,1,2                                              | colour=f              | ^64.*MEANING=FIELD
             f,value,start,end;1,a,1,2;0,a,3,4                                        |                       | ^64.*read=f:0,write=f:1
             type,kind,value,start,end;ok,put,a,1,2;fail,put,b,3,4;ok,get,a,5,6       |                       | ^0.*from "kind"
-            f,value,start,end,ok;put,a,1,2,false;get,a,3,4,true                      |                       | ^1.*info=ok:false
+            f,value,start,end,ok;put,a,1,2,false;get,a,3,4,true                      |                       | ^2.*info=ok:false
             f,value,start,end;put,a,1,-1;get,a,3,4                                   |                       | ^65.*info=end:-1
             f,value,old,start,end,won;put,a,,1,2;cas,b,a,3,4,false                   | mismatch=won:false    | ^1
             f,value,start,end,id;put,a,1,2,7;put,b,3,4,8;get,a,5,6,9                 |                       | ^1(?!.*--field)
             f,value,start,end,acked;put,a,1,2,true;put,b,3,4,false;get,a,5,6,true    | ok=acked              | ^0.*indeterminate: 1
-            f,value,start,end,again;put,a,1,2,false;put,b,3,4,true;get,a,5,6,false   |                       | ^1.*hides a real violation
+            f,value,start,end,again;put,a,1,2,false;put,b,3,4,true;get,a,5,6,false   |                       | ^2.*hides a real violation
             f,value,start,end,'a, b';put,a,1,2,false;put,b,3,4,true;get,a,5,6,false  |                       | ^1(?!.*--field)
             f,value,start,end,server;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x;get,b,7,8,y |                       | ^1(?!.*--field)
             f,value,start,end,found;put,a,1,2,true;get,a,3,4,true;get,,5,6,false     |                       | ^1(?!.*--field)
             f,value,start,end,found;put,0,1,2;get,0,3,4,true                         |                       | ^0(?!.*warning)
             f,value,start,end,name;put,a,1,2,x;put,b,3,4,y;get,a,5,6,x               | key=nmae              | ^65.*"nmae"
-            f,value,start,end,got;put,a,1,2,a;get,a,3,4,                             | value=got             | ^1.*"value" is ignored
+            f,value,start,end,got;put,a,1,2,a;get,a,3,4,                             | value=got             | ^2.*"value" is ignored
             f,value,start,end,got;put,a,1,2,;get,a,3,4,                              | output=got            | ^1.*"value" is ignored
             f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got,value=value | ^0(?!.*ignored)
-            f,value,start,end,got;put,0,1,2,;get,,3,4,                               | value=got             | ^0.*value=value the history is invalid
-            f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got             | ^1.*value=value the history is valid
-            f,value,start,end,outcome,st;put,a,1,2,false,;get,a,3,4,true,ok          | outcome=st            | ^0.*outcome=outcome the history is invalid
+            f,value,start,end,got;put,0,1,2,;get,,3,4,                               | value=got             | ^2.*value=value the history is invalid
+            f,value,start,end,got;put,a,1,2,;get,,3,4,a                              | value=got             | ^2.*value=value the history is valid
+            f,value,start,end,outcome,st;put,a,1,2,false,;get,a,3,4,true,ok          | outcome=st            | ^2.*outcome=outcome the history is invalid
             {'f':'put','value':1,'r':{'v':1},'start':1,'end':2};{'f':'get','value':1,'r':null,'start':3,'end':4} | output=r.v | ^1
             what,key,value,start,end;put,nemesis,a,1,2;get,nemesis,a,3,4             |                       | ^0.*from "what"
-            f,value,start,end,again;put,a,1,2,0;put,nemesis,3,4,1;get,a,5,6,0        |                       | ^1.*info=again
+            f,value,start,end,again;put,a,1,2,0;put,nemesis,3,4,1;get,a,5,6,0        |                       | ^2.*info=again
             client,what,value,start,end;1,put,a,1,2;nemesis,kill,,1,2;1,get,a,3,4    |                       | ^0.*from "what"
             who,op.is,value,start,end;1,put,a,1,2;nemesis,kill,,1,2;1,get,a,3,4      |                       | ^65.*f=op.is
             f,value,start,d;put,a,10,2;get,a,30,4                                    |                       | ^65.*not a duration
@@ -188,15 +187,15 @@ class CheckFieldsProperties {
             f,key,value,ts,latency_ms,n;put,k,a,100,2,1;get,k,a,300,4,2              |                       | ^65(?!.*guess).*"latency_ms" seems to hold durations
             {'f':'put','value':'a','at':100,'took':2}                                |                       | ^65(?!.*guess).*"took" seems to hold durations
             f,key,value,t0,t1,took;put,k,a,10,12,2;get,k,a,30,34,4                   |                       | ^65.*start=t0,end=t1
-            {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | value=got | ^1
+            {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | value=got | ^2.*value=value
             {:process 0 :type :invoke :f :write :value 1};{:process 0 :type :ok :f :write};{:process 0 :type :invoke :f :read};{:process 0 :type :ok :f :read :value 1 :got nil} | output=got | ^1
-            0\t:invoke\t:write\t1;0\t:ok\t:write\t1;0\t:invoke\t:read\tnil;0\t:fail\t:read\tnil\t:not-found | | ^0(?!.*--field).*found nothing
+            0\t:invoke\t:write\t1;0\t:ok\t:write\t1;0\t:invoke\t:read\tnil;0\t:fail\t:read\tnil\t:not-found | | ^2(?!.*--field).*found nothing
             {'process':0,'k':'call','f':'read'};{'process':0,'k':'ret','value':1,'err':'OK'} | invoke=k:call,return=k:ret | ^1
-            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':'nemesis','type':'info','f':'kill'};{'process':1,'type':'invoke','f':'write','value':1,'time':1};{'process':1,'type':'ok','f':'write','value':1,'time':2} | | ^0.*order=time the history is invalid
-            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':0,'type':'invoke','f':'write','value':1,'time':1};{'process':0,'type':'ok','f':'write','value':1,'time':6} | | ^0.*warning.*cannot be checked with --field order=time
+            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':'nemesis','type':'info','f':'kill'};{'process':1,'type':'invoke','f':'write','value':1,'time':1};{'process':1,'type':'ok','f':'write','value':1,'time':2} | | ^2.*order=time the history is invalid
+            {'process':0,'type':'invoke','f':'read','value':null,'time':5};{'process':0,'type':'ok','f':'read','value':null,'time':7};{'process':0,'type':'invoke','f':'write','value':1,'time':1};{'process':0,'type':'ok','f':'write','value':1,'time':6} | | ^2.*cannot be checked with --field order=time
             {'f':'append','value':'a','output':'','start':1,'end':2};{'f':'get','output':'a','start':3,'end':4} | | ^0
             {:process 0 :type :invoke :f :write :value 1 :time 1};{:process 0 :type :ok :f :write :time 2};{:process 1 :type :invoke :f :read :time 2};{:process 1 :type :ok :f :read :time 3} | order=time | ^0
-            {:process 0 :type :invoke :f :txn :value [[:append 1 1]]};{:process 0 :type :ok :f :txn :value [[:append 1 1]]};{:process :last :type :invoke :f :txn :value [[:r 1 nil]]};{:process :last :type :ok :f :txn :value [[:r 1 [2]]]} | | ^0.*warning.*"last".*invalid
+            {:process 0 :type :invoke :f :txn :value [[:append 1 1]]};{:process 0 :type :ok :f :txn :value [[:append 1 1]]};{:process 0 :type :invoke :f :txn :value [[:r 1 nil]]};{:process 0 :type :ok :f :txn :value [[:r 1 [1]]]};{:process :last :type :invoke :f :txn :value [[:r 1 nil]]};{:process :last :type :ok :f :txn :value [[:r 1 [2]]]} | | ^2.*"last".*invalid
             """)
     void eachRuleHasItsEffect(String lines, String rule, String pattern) throws IOException {
         String output =
@@ -214,7 +213,7 @@ class CheckFieldsProperties {
             f,value,start,end,got;put,[x 1],1,2,;get,x,3,4,                         | output=got       | ^65
             {'f':'put','value':[1,1],'start':1,'end':2};{'f':'get','value':[2,null],'got':null,'start':3,'end':4} | output=got | ^0
             {'f':'put','value':[1,1],'start':1,'end':2};{'f':'get','value':[1,null],'got':null,'start':3,'end':4} | output=got | ^1
-            {:process 0 :type :invoke :f :read :value [1 nil]};{:process 0 :type :ok :f :read :value [1 5] :got nil} | output=got | ^0
+            {:process 0 :type :invoke :f :read :value [1 nil]};{:process 0 :type :ok :f :read :value [1 5] :got nil} | output=got | ^2.*it is valid
             """)
     void aReadOfNothingKeepsItsIndependentKey(String lines, String rule, String pattern) throws IOException {
         String output = check(lines.replace(';', '\n').replace('\'', '"') + "\n", List.of(rule), "--independent");

@@ -4,8 +4,6 @@ import static dev.minos.cli.ClientFiles.check;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,6 +20,8 @@ import net.jqwik.api.ShrinkingMode;
 
 /** {@code minos check --join} invents no order, and hides none, in random histories. */
 class CheckJoinProperties {
+    private static final String HEADER = "process,f,key,value,start,end;";
+
     private record Event(int process, String type, String f, String key, String value, int time) {
         @Override
         public String toString() {
@@ -51,40 +51,37 @@ class CheckJoinProperties {
     @Property(tries = 40, shrinking = ShrinkingMode.OFF)
     void splittingRowsByClientKeepsTheVerdictOfAnyTimes(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
-        String header = "process,f,key,value,start,end;";
-        StringBuilder all = new StringBuilder(header);
+        StringBuilder all = new StringBuilder(HEADER);
         Map<Integer, String> clients = new TreeMap<>();
         for (Call call : operations(run(random, 3, "xy", 1 + random.nextInt(4), 3))) {
-            Event end = call.end();
-            String row = "%d,%s,%s,%s,%d,%d;"
-                    .formatted(
-                            end.process(),
-                            end.f(),
-                            end.key(),
-                            end.value().replace("nil", ""),
-                            call.start(),
-                            end.time());
-            all.append(row);
-            clients.put(end.process(), clients.getOrDefault(end.process(), header) + row);
+            all.append(call.row());
+            clients.put(call.end().process(), clients.getOrDefault(call.end().process(), HEADER) + call.row());
         }
         String joined = check(String.join(" & ", clients.values()), "--join");
         assertEquals(check(all.toString()).charAt(0), joined.charAt(0), all + "\n" + joined);
     }
 
+    @Property(tries = 150, seed = "137", shrinking = ShrinkingMode.OFF)
+    void rowsAndEventsAgreeAlsoAtEqualTimes(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        List<Event> events =
+                run(random, 1 + random.nextInt(3), random.nextBoolean() ? "x" : "xy", 1 + random.nextInt(12), 4);
+        String rows = HEADER + operations(events).stream().map(Call::row).collect(joining());
+        String ofRows = check(rows);
+        assertEquals(check(byClient(events), "--join").charAt(0), ofRows.charAt(0), rows + "\n" + ofRows);
+        assertEquals(isLinearizable(operations(events), Map.of()), ofRows.startsWith("0"), rows + "\n" + ofRows);
+    }
+
     /** The clock cannot show what the order between clients proved, but all else stays. */
     @Property(tries = 150, shrinking = ShrinkingMode.OFF)
-    void aCoarseClockNeitherInventsAViolationNorHidesOneInSilence(@ForAll long seed) throws IOException {
+    void aCoarseClockNeitherInventsAViolationNorHidesOne(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         List<Event> events = run(random, 3, random.nextBoolean() ? "x" : "xy", 2 + random.nextInt(30), 5);
         String joined = check(byClient(events), "--join");
         if (joined.startsWith("1")) {
             assertEquals('1', check(text(events)).charAt(0), events + "\n" + joined);
-        } else if (!joined.contains("warning:")) {
-            assertTrue(isLinearizable(operations(events), Map.of()), events + "\n" + joined);
         }
-        if (isLinearizable(operations(events), Map.of())) {
-            assertNotEquals('1', joined.charAt(0), events + "\n" + joined);
-        }
+        assertEquals(isLinearizable(operations(events), Map.of()), joined.startsWith("0"), events + "\n" + joined);
     }
 
     /** Clients of a register whose clock ticks every few events. One read in {@code wrong} is of the initial value. */
@@ -115,7 +112,12 @@ class CheckJoinProperties {
         return events;
     }
 
-    private record Call(int start, Event end) {}
+    private record Call(int start, Event end) {
+        String row() {
+            return "%d,%s,%s,%s,%d,%d;"
+                    .formatted(end.process(), end.f(), end.key(), end.value().replace("nil", ""), start, end.time());
+        }
+    }
 
     private static List<Call> operations(List<Event> events) {
         Map<Integer, Integer> starts = new HashMap<>();

@@ -72,7 +72,7 @@ class CheckJoinTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             <1 invoke write x a 1><1 ok write x a 5><1 invoke read x nil 5><1 ok read x a 5> & <2 invoke write x b 1><2 ok write x b 5><2 invoke read x nil 5><2 ok read x nil 5> | ^1
-            <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x b 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x a 5> | ^0.*warning: .*same time
+            <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x b 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x a 5> | ^2.*same time
             <1 invoke write x a 5><1 ok write x a 5><1 invoke read x nil 5><1 ok read x a 5> & <2 invoke write x b 5><2 ok write x b 5><2 invoke read x nil 5><2 ok read x b 5> | ^0(?!.*warning)
             <1 invoke write x a 1><1 ok write x a 5> & <2 invoke read x nil 5><2 ok read x nil 5> | ^0(?!.*warning)
             <1 invoke read x nil 5><1 ok read x nil 9><2 invoke write x a 1><2 ok write x a 5><3 invoke read x nil 5><3 ok read x nil 6> & <4 invoke read y nil 1> | ^0
@@ -151,16 +151,16 @@ class CheckJoinTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                   | b | ^0.*warning: \\S*c1.txt:2 is torn
-            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                   | c | ^1.*warning: \\S*c1.txt:2 is torn
+            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                   | b | ^0.*note: \\S*c1.txt:2 is torn
+            <2 invoke write x b 3>{'process':2,'type':'ok','f':'wr                   | c | ^1.*note: \\S*c1.txt:2 is torn
             <2 invoke write x b 3>{'pro                                              | c | ^2.*c1.txt:2
             <2 invoke read y nil 3>{'type':'invoke','f':'write','value':'b','proc    | b | ^2.*c1.txt:2
             <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv         | b | ^2.*c1.txt:3
-            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv         | a | ^0.*warning: \\S*c1.txt:3 is torn
+            <2 invoke read x nil 3><2 ok read x a 4>{'process':2,'type':'inv         | a | ^0.*note: \\S*c1.txt:3 is torn
             <2 invoke read x nil 3><2 ok read x nil 4>{'process':2,'type':'inv       | a | ^1
             <2 invoke read x nil 30><2 ok read x a 40>{'process':2,'type':'inv       | c | ^1
             {                                                                        | b | ^2
-            <2 invoke read x nil 3>Killed                                            | a | ^0.*warning: \\S*c1.txt:2 is torn
+            <2 invoke read x nil 3>Killed                                            | a | ^0.*note: \\S*c1.txt:2 is torn
             <2 invoke read x nil 3>{'process':2,'type':'ok;                          | a | ^65.*c1.txt:2
             <2 invoke read x nil 3>{'process':2,'type':'ok'}                         | a | ^65.*c1.txt:2
             [{'process':2 'type':'invoke'},{'process':2,'type':'ok'}]                | a | ^65.*c1.txt:1
@@ -173,19 +173,19 @@ class CheckJoinTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             2,put,x,b,50,60,ok    | a | ^1(?!.*torn)
-            2,get,x,b,50,60,      | a | ^1(?!.*torn)
+            2,get,x,b,50,60,      | a | ^2.*c1.txt:3
             `# done`              | b | ^1(?!.*torn)
-            2,put,x,b,50,60,fa    | a | ^0.*warning: \\S*c1.txt:3 is torn.*'fa'
+            2,put,x,b,50,60,fa    | a | ^0.*note: \\S*c1.txt:3 is torn.*'fa'
             2,put,x,b,50,60,o     | b | ^2.*c1.txt:3
             2,put,x,b,50,60       | a | ^2.*c1.txt:3
-            2,put,x,b,50,60       | b | ^0.*warning: \\S*c1.txt:3 is torn
+            2,put,x,b,50,60       | b | ^0.*note: \\S*c1.txt:3 is torn
             2,put,x,b,50,6        | b | ^2.*c1.txt:3
             2,put,x,b             | b | ^2.*c1.txt:3
             2,put,x,'b,           | b | ^2.*c1.txt:3
             2,get,x,b,50,60       | a | ^2.*c1.txt:3
             2,get,x,b,50,60;      | a | ^1
             2,put,x,b,50,6;       | a | ^65.*c1.txt:3
-            2                     | a | ^0.*warning: \\S*c1.txt:3 is torn
+            2                     | a | ^0.*note: \\S*c1.txt:3 is torn
             """)
     void aTornRowMayHaveHappened(String torn, String read, String pattern) throws IOException {
         String header = "process,f,key,value,start,end,outcome;";
@@ -235,7 +235,7 @@ class CheckJoinTest {
     void oneFileIsOrderedByTimeOnlyIfItIsJoined() throws IOException {
         String file = "<1 invoke write x a 5><1 ok write x a 6><2 invoke read x nil 1><2 ok read x nil 2>";
         assertFinds("^0", check(file, "--join"));
-        assertFinds("^1", check(file));
+        assertFinds("^2.*order=time", check(file));
     }
 
     @Test

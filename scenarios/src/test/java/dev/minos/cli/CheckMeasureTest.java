@@ -157,7 +157,7 @@ class CheckMeasureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, not tested", "3, violated"})
+    @CsvSource({"1, not tested", "2, violated"})
     void aReadThatIsConcurrentWithItsOwnWriteTestsNothing(int start, String result) throws IOException {
         String rows = "process,f,value,start,end\n1,write,a,1,2\n1,read,," + start + ",4\n";
         check(

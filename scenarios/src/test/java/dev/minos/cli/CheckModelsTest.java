@@ -167,8 +167,8 @@ class CheckModelsTest {
         check(1, "--model", "counter-final");
         assertSays("returned nil, which counts as 0, but");
         history("0 generate nil ok 4", "1 generate nil ok nil");
-        check(0);
-        assertSays("warning: the generate by process 1 (#2) returned nil");
+        check(2);
+        assertSays("the generate by process 1 (#2) returned nil");
     }
 
     @Test
@@ -186,7 +186,7 @@ class CheckModelsTest {
     @Test
     void independentLocksThatAreReadAsOneGetANote() throws IOException {
         history("0 acquire [1,nil] ok [1,nil]", "1 acquire [2,nil] ok [2,nil]");
-        check(1);
+        check(2);
         assertSays("use --independent");
         check(0, "--independent");
         assertFalse(output.contains("use --independent"), output);
@@ -198,7 +198,7 @@ class CheckModelsTest {
         check(1, "--model", "total-queue");
         assertSays("returned [1 2], which");
         history("0 add 4 ok 4", "1 read nil ok #{4,[1,2]}");
-        check(0, "--model", "set-full");
+        check(2, "--model", "set-full");
         assertSays("contains [1 2], which");
     }
 
@@ -217,13 +217,13 @@ class CheckModelsTest {
     }
 
     @Test
-    void whatSetFullAcceptsButNoSetShouldDoIsAWarningEverywhere() throws IOException {
+    void whatSetFullAcceptsButNoSetShouldDoIsSaidEverywhere() throws IOException {
         history("0 add 4 ok 4", "0 add 5 fail 5", "1 read nil ok [4,4,5,6]");
         Path page = directory.resolve("page.html");
-        check(0, "--model", "set-full", "--report", page.toString());
+        check(2, "--model", "set-full", "--report", page.toString());
         assertSays("contains 4 more than once", "contains 5, whose add failed", "contains 6, which no operation");
         assertTrue(Files.readString(page).contains("Warning: the read by process 1 (#4) contains 4 more than once"));
-        check(0, "--model", "set-full", "--json");
+        check(0, "--model", "set-full", "--json", "--ignore-doubt", "tolerated-anomalies");
         assertTrue(
                 new ObjectMapper().readTree(output).get("warnings").toString().contains("whose add failed"));
     }
@@ -325,27 +325,27 @@ class CheckModelsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0 enqueue 1 ok 1;1 dequeue nil fail :exhausted                  | 0 | dequeue at index 2 (exhausted)
-            0 enqueue 1 ok 1;1 dequeue nil fail nil,:error,:empty           | 0 | found the queue empty, the history is
-            0 enqueue 1 ok 1;1 dequeue nil fail nil;1 drain nil ok [1]      | 0 | found the queue empty, the history is
-            0 write 1 ok 1;1 read nil fail nil,:error,[:key-does-not-exist] | 0 | If they found nothing
-            0 write 1 ok 1;1 cas [1,2] fail nil,:error,:precondition-failed | 0 | --failed-cas observe
-            0 acquire nil ok nil;1 release nil ok nil                       | 0 | ignores who owns a lock
-            0 acquire nil ok 5;0 release nil ok nil;1 acquire nil ok 5      | 0 | ignores fencing tokens
-            0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 0 | returned 4 after
-            0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:fence,4 | 0 | returned 4 after
-            0 acquire nil ok 1;0 release nil ok nil;1 acquire nil ok 0      | 0 | returned 0 after
-            0 write 1 ok 1;1 read nil ok 1;1 read nil fail :NoNodeException | 0 | If they found nothing
-            0 write 1 ok 1;1 read nil ok 1;1 read nil fail nil,:error,404   | 0 | If they found nothing
+            0 enqueue 1 ok 1;1 dequeue nil fail :exhausted                  | 2 | dequeue at index 2 (exhausted)
+            0 enqueue 1 ok 1;1 dequeue nil fail nil,:error,:empty           | 2 | found the queue empty, the history is
+            0 enqueue 1 ok 1;1 dequeue nil fail nil;1 drain nil ok [1]      | 2 | found the queue empty, the history is
+            0 write 1 ok 1;1 read nil fail nil,:error,[:key-does-not-exist] | 2 | If they found nothing
+            0 write 1 ok 1;1 cas [1,2] fail nil,:error,:precondition-failed | 2 | --failed-cas observe
+            0 acquire nil ok nil;1 release nil ok nil                       | 2 | ignores who owns a lock
+            0 acquire nil ok 5;0 release nil ok nil;1 acquire nil ok 5      | 2 | ignores fencing tokens
+            0 acquire 1 ok {:fence,5};0 release 2 ok {:fence,0};1 acquire 3 ok {:fence,4} | 2 | returned 4 after
+            0 acquire nil ok nil,:token,5;0 release nil ok nil;1 acquire nil ok nil,:fence,4 | 2 | returned 4 after
+            0 acquire nil ok 1;0 release nil ok nil;1 acquire nil ok 0      | 2 | returned 0 after
+            0 write 1 ok 1;1 read nil ok 1;1 read nil fail :NoNodeException | 2 | If they found nothing
+            0 write 1 ok 1;1 read nil ok 1;1 read nil fail nil,:error,404   | 2 | If they found nothing
             0 acquire nil ok nil;0 acquire nil ok nil                       | 1 | reentrant
-            0 acquire 9 ok 9;0 release 9 ok 9;1 acquire 4 ok 4              | 0 | returned 4 after
-            0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 0 | If they found nothing
-            0 append "a" ok "a";1 read nil ok "a";1 read nil fail :missing  | 0 | If they found nothing
+            0 acquire 9 ok 9;0 release 9 ok 9;1 acquire 4 ok 4              | 2 | returned 4 after
+            0 add 1 ok 1;1 read nil ok [1];1 read nil fail :not-found       | 2 | If they found nothing
+            0 append "a" ok "a";1 read nil ok "a";1 read nil fail :missing  | 2 | If they found nothing
             0 send [[:send,1,2]] ok [[:send,1,[0,2]]];1 subscribe [1] ok [1];1 poll [[:poll]] info nil | 1 | indeterminate polls
-            0 write nil ok 3;1 read nil ok 3                                | 1 | differs from the value of its invocation
+            0 write nil ok 3;1 read nil ok 3                                | 2 | no write has a value
             0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] info nil;0 read [nil,nil] ok [2,4]      | 0 | [version value]
             0 write [nil,3] ok [1,3];1 cas [nil,[3,4]] ok [2,[3,4]];0 read [nil,nil] ok [1,3]  | 1 | [version value]
-            0 write [nil,3] ok [1,3];1 write [nil,3] ok [2,3];0 read [nil,nil] ok [1,3]        | 0 | ignores versions
+            0 write [nil,3] ok [1,3];1 write [nil,3] ok [2,3];0 read [nil,nil] ok [1,3]        | 2 | ignores versions
             """)
     void whatTheCheckIgnoresIsSaidInEveryOutput(String operations, int exit, String words) throws IOException {
         history(operations.split(";", -1));
@@ -415,7 +415,7 @@ class CheckModelsTest {
         assertSays("kafka cannot check transactions");
         history("0 lock nil ok nil", "0 unlock nil ok nil");
         check(64);
-        assertSays("acquire and release (model mutex)");
+        assertSays("acquire or release (mutex)");
     }
 
     @Test

@@ -169,13 +169,11 @@ class CheckOptionsTest {
     }
 
     @Test
-    void aVacuousHistoryPassesWithAWarningUnlessThatIsForbidden() throws IOException {
+    void aVacuousHistoryIsUnknown() throws IOException {
         String file = history(ok("write", "1"), failed("read", "nil"));
-        assertEquals(0, check(file));
-        assertSays("warning: vacuous history");
-        assertEquals(0, check(file, "--json"));
-        assertSays("\"vacuous\":true");
-        assertEquals(2, check(file, "--fail-on-vacuous", "--json"));
+        assertEquals(0, check(file, "--ignore-doubt", "nothing-observed"));
+        assertEquals(2, check(file, "--ignore-doubt", "nothing-observed", "--fail-on-vacuous"));
+        assertEquals(2, check(file, "--json"));
         assertSays("\"valid\":\"unknown\"");
         assertSays("\"vacuous\":true");
         assertEquals(0, check(history(ok("write", "1"), ok("read", "nil", "1")), "--fail-on-vacuous", "--json"));
@@ -184,22 +182,22 @@ class CheckOptionsTest {
 
     @Test
     void invariantsAreCalledValidAndNotLinearizable() throws IOException {
-        String file = history(event("info", "add", "3", "3", 1), ok("read", "nil", "2"));
+        String file = history(ok("add", "1"), event("info", "add", "3", "3", 1), ok("read", "nil", "2"));
         assertEquals(1, check(file, "--model", "counter"));
         assertEquals(0, check(file, "--model", "counter-bounds", "--witness"));
         assertSays("  valid  (");
-        assertEquals(0, check(history(failed("add", "3"), ok("read", "nil", "#{3}")), "--model", "set-final"));
-        assertSays("warning: the last read contains 3, whose add failed");
+        assertEquals(2, check(history(failed("add", "3"), ok("read", "nil", "#{3}")), "--model", "set-final"));
+        assertSays("the last read contains 3, whose add failed");
         assertEquals(2, check(history(ok("add", "3")), "--model", "set-final"));
         assertSays("never read");
     }
 
     @Test
-    void aDoubtfulPassHasAWarning() throws IOException {
+    void duplicatesGetAWarningAndWritesWithoutValuesNoVerdict() throws IOException {
         assertEquals(0, check(history(ok("add", "3"), ok("read", "nil", "[3 3]")), "--model", "set"));
         assertSays("warning: the read by process 0 (index 2) holds 3 more than once");
-        assertEquals(0, check(history("op,value,start,end\nput,,1,2\nget,,3,4\n")));
-        assertSays("warning: no write has a value");
+        assertEquals(2, check(history("op,value,start,end\nput,,1,2\nget,,3,4\n")));
+        assertSays("no write has a value");
     }
 
     @Test
@@ -214,7 +212,7 @@ class CheckOptionsTest {
     @Test
     void stepsWithoutTimesBeginAsZeroAndHaveOnlySessionOrder() throws IOException {
         assertEquals(0, check(history("w(7,1,0,0)\nw(7,2,0,1)\nr(7,0,1,2)\n")), output);
-        assertSays("session order stands in for real time");
+        assertSays("only session order is checked");
         assertSays("timelines show no order between sessions");
         assertEquals(1, check(history("w(7,1,0,0)\nr(7,0,0,1)\n")), output);
         assertSays("G-single-item-process");

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -154,11 +155,11 @@ class CheckOwnModelTest {
             Store     | output | put,a,1,;cas,a,[1 2],false                  | ^1.*cas 1 to 2 -> false
             Store     | output | put,a,1,;cas,a,[3 2],false;get,a,,1         | ^0(?!.*warning)
             Store     | result | put,a,1,;contains,a,,false                  | ^1(?!.*warning)
-            Store     | result | put,a,1,;contains,b,,false;size,,,1         | ^0(?!.*warning)(?!.*ignores).*read as outputs
+            Store     | result | put,a,1,;contains,b,,false;size,,,1         | ^0(?!.*warning)(?!.*ignores)
             Store     | result | put,a,1,timeout;contains,a,,false           | ^0
-            Store     | ok     | put,a,1,true;cas,a,[1 2],false              | ^0.*warning.*override constrains
+            Store     | ok     | put,a,1,true;cas,a,[1 2],false              | ^2.*override constrains
             Store     | output | get,a,7,7;put,a,1,;get,a,7,1                | ^0
-            Store     | result | get,a,7,;size,,,                            | ^1.*read as outputs
+            Store     | result | get,a,7,;size,,,                            | ^1
             Store     | output | get,a,7,                                    | ^1
             Store     | output | put,a,1,;put,b,1,;size,,,2;clear,,,;get,b,, | ^0
             Store     | output | put,a,1,;clear,,,;get,a,,1                  | ^1
@@ -168,24 +169,24 @@ class CheckOwnModelTest {
             Trusting  | output | put,a,1,;get,a,,1                           | ^0
             Trusting  | output | put,a,1,;put,a,2,;get,a,,1                  | ^1(?!.*warning)
             Trusting  | output | set,a,1,;get,a,,1                           | ^0(?!.*warning)
-            Trusting  | output | write,a,1,;set,a,2,;get,a,,2                | ^0.*warning.*write and set.*verbatim
-            Trusting  | output | put,a,1,;get,a,,1;GET,a,,2                  | ^1.*warning.*get and GET.*verbatim
+            Trusting  | output | write,a,1,;set,a,2,;get,a,,2                | ^2.*write and set.*verbatim
+            Trusting  | output | put,a,1,;get,a,,1;GET,a,,2                  | ^2.*get and GET.*verbatim
             Trusting  | output | put,a,1,;cas,a,[1 2],false;get,a,,2         | ^1
-            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0.*warning.*override constrains
-            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^0.*warning.*override constrains
+            Trusting  | output | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^2.*override constrains
+            Trusting  | result | get,a,,none;cas,a,[5 6],false               | ^2.*override constrains
             Careful   | output | put,a,1,;cas,a,[1 2],false;get,a,,1         | ^1
             Careful   | result | put,a,1,;cas,a,[5 6],false;get,a,,1         | ^0(?!.*warning)
             kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;cas,a,[1 3],false,timeout | ^1
-            kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;put,a,3,false,timeout     | ^1
+            kv        | result,error | put,a,1,,;cas,a,[1 2],false,;get,a,1,,;put,a,3,false,timeout     | ^2
             kv        | result,error | put,a,1,,;cas,a,[2 3],false,;cas,a,[1 3],false,timeout;get,a,3,, | ^0
             kv        | result,error | put,a,1,,;cas,a,[1 2],false,mismatch;get,a,1,,                   | ^1
             kv        | result | put,a,1,true;put,a,2,false;get,a,1,true     | ^0
             kv        | result | put,a,1,;cas,a,[1 2],false;get,a,1,         | ^1
             kv        | result | put,a,1,200;get,a,1,200                     | ^65
             kv        | output | put,a,1,;get,a,1,1;get,a,1,                 | ^1.*found nothing
-            mutex     | output | acquire,a,,1;acquire,a,,0                   | ^1.*warning.*returned 0
-            mutex     | output | acquire,a,,200;acquire,a,,409;acquire,a,,409 | ^1.*warning.*returned 409
-            mutex     | node   | acquire,a,1,n;acquire,a,0,n                 | ^1.*warning.*returned 0
+            mutex     | output | acquire,a,,1;acquire,a,,0                   | ^2.*returned 0
+            mutex     | output | acquire,a,,200;acquire,a,,409;acquire,a,,409 | ^2.*returned 409
+            mutex     | node   | acquire,a,1,n;acquire,a,0,n                 | ^2.*returned 0
             mutex     | output | acquire,a,,7;acquire,a,,8                   | ^1(?!.*warning)
             """)
     void theModelDecidesWhatAnOperationMeans(String model, String column, String rows, String pattern)
@@ -199,6 +200,14 @@ class CheckOwnModelTest {
         StringWriter output = new StringWriter();
         PrintWriter to = new PrintWriter(output);
         String said = Main.execute(to, to, "check", "--model", name, file.toString()) + " " + output;
+        if (column.equals("result") && rows.contains("false") && name.contains("$")) {
+            Matcher option =
+                    Pattern.compile("(?s)65 .*say which with --field (\\S+).*").matcher(said);
+            assertTrue(option.matches(), said);
+            output.getBuffer().setLength(0);
+            said = Main.execute(to, to, "check", "--model", name, "--field", option.group(1), file.toString()) + " "
+                    + output;
+        }
         assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(said).find(), said);
     }
 

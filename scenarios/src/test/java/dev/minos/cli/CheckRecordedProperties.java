@@ -93,8 +93,9 @@ class CheckRecordedProperties {
                 if (isCsv() || this == JSON_ROWS) {
                     lines.put(call.start(), line(call, call.outcome(), call.input(), call.output()));
                 } else {
-                    lines.put(call.start(), line(call, "invoke", call.input(), "null"));
-                    lines.put(call.end(), line(call, call.outcome(), call.output(), call.output()));
+                    // A call that starts when another ends is the next of the same process.
+                    lines.put(2 * call.start() + 1, line(call, "invoke", call.input(), "null"));
+                    lines.put(2 * call.end(), line(call, call.outcome(), call.output(), call.output()));
                 }
             }
             String text = head + String.join("\n", lines.values()).replace('\'', '"') + (this == ARRAY ? "]" : "\n");
@@ -221,7 +222,12 @@ class CheckRecordedProperties {
     private static void assertHears(Class<?> model, Layout layout, List<Call> calls, List<Call> expected)
             throws IOException {
         Listener.HEARD.clear();
-        String said = check(layout, calls, model.getName());
+        List<String> options = new ArrayList<>(List.of("--ignore-doubt", "fields,failed-operations,nothing-observed"));
+        if (layout == Layout.CSV_RESULT
+                && calls.stream().anyMatch(call -> call.output().equals("false"))) {
+            options.addAll(List.of("--field", "output=result"));
+        }
+        String said = check(layout, calls, model.getName(), options.toArray(String[]::new));
         assertTrue(said.startsWith("0"), said);
         assertEquals(new TreeSet<>(expected.stream().map(layout::written).toList()), Listener.HEARD, said);
     }
@@ -248,7 +254,7 @@ class CheckRecordedProperties {
                 .getOrDefault(model, "acquire release");
         List<Call> calls = new ArrayList<>();
         boolean hasReturned = false;
-        for (int i = 0, size = 1 + random.nextInt(5), start = 0; i < size; i++, start += 2 + 2 * random.nextInt(2)) {
+        for (int i = 0, size = 1 + random.nextInt(5); i < size; i++) {
             String f = any(random, functions);
             String outcome = any(random, "ok ok ok ok fail info");
             String output = !outcome.equals("ok")
@@ -268,17 +274,22 @@ class CheckRecordedProperties {
                 default -> f.equals("get") && hasReturned ? "null 1" : "null";
             };
             String key = random.nextInt(25) == 0 ? "null" : "'a'";
-            calls.add(new Call(i, f, key, any(random, inputs), output, outcome, start));
+            Call last = i == 0 ? null : calls.get(i - 1);
+            boolean goesOn = last != null && !last.outcome().equals("info") && random.nextBoolean();
+            int start = last == null ? 0 : goesOn ? last.end() : last.start() + 2 + 2 * random.nextInt(2);
+            calls.add(new Call(
+                    last != null && goesOn ? last.process() : i, f, key, any(random, inputs), output, outcome, start));
         }
         return calls;
     }
 
     /** The exit code on a line of its own, the output and the file. */
-    private static String check(Layout layout, List<Call> calls, String model) throws IOException {
+    private static String check(Layout layout, List<Call> calls, String model, String... options) throws IOException {
         Path file = Files.writeString(Files.createTempFile("history", ""), layout.text(calls));
         try {
             List<String> arguments = new ArrayList<>(List.of("check", "--model", model, file.toString()));
             arguments.addAll(layout.options());
+            arguments.addAll(List.of(options));
             StringWriter output = new StringWriter();
             PrintWriter to = new PrintWriter(output);
             int code = Main.execute(to, to, arguments.toArray(String[]::new));

@@ -138,8 +138,9 @@ class CheckReportTest {
     }
 
     @Test
-    void aVacuousHistoryIsNotShownAsAPlainPass() throws IOException {
-        assertTrue(page(0, file("h.edn", ok("write", "1", "1"))).contains("Warning: vacuous history"));
+    void aVacuousHistoryIsNotShownAsAPass() throws IOException {
+        assertTrue(
+                page(2, file("h.edn", ok("write", "1", "1"))).contains("unknown verdict: there is nothing to check"));
     }
 
     @Test

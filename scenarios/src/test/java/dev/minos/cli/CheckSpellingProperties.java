@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code minos check} does not understand in a file never leads to a pass without a warning. */
+/** What {@code minos check} does not understand in a file never leads to a pass. */
 class CheckSpellingProperties {
     private static final Pattern OPTION = Pattern.compile("(--field) '?([^\\s']+=[^\\s']+)|(--nil-read) (any)");
 
@@ -45,7 +45,7 @@ class CheckSpellingProperties {
             "true true false true");
 
     @Property(tries = 100, seed = "7", shrinking = ShrinkingMode.OFF)
-    void followingTheAdviceNeverEndsInASilentPass(@ForAll long seed, @ForAll boolean ofEvents) throws IOException {
+    void followingTheAdviceNeverEndsInAPass(@ForAll long seed, @ForAll boolean ofEvents) throws IOException {
         Random random = new Random(seed);
         String[] operations = VIOLATED.get(random.nextInt(VIOLATED.size())).split(";", -1);
         String[] words = SPELLINGS.get(random.nextInt(SPELLINGS.size())).split(" ", -1);
@@ -65,9 +65,10 @@ class CheckSpellingProperties {
                 new ArrayList<>(random.nextInt(3) == 0 ? List.of("--field", "fail=" + field + ":false") : List.of());
         for (int round = 0; round < 4; round++) {
             String output = check(text.toString(), options);
-            assertTrue(!output.startsWith("0") || output.contains("warning:"), text + " " + options + " " + output);
+            assertTrue(!output.startsWith("0"), text + " " + options + " " + output);
             Matcher option = OPTION.matcher(output);
-            if (output.startsWith("0") || !option.find()) {
+            // Only the user knows whether a write that says false may have taken effect.
+            if (output.contains("it hides a real violation") || !option.find()) {
                 break;
             }
             int name = option.group(1) == null ? 3 : 1;
@@ -78,14 +79,25 @@ class CheckSpellingProperties {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             f,value,start,end,status;put,a,1,2,204;put,b,3,4,204;get,a,5,6,200 | -- | ^65(?!.*guess).*'204' for write .2., '200' for read .1.
-            f,value,start,end,status;put,a,1,2,204;get,a,5,6,ok | --field info=status:204 | ^0.*0 of 1 write.*1 of 1 read.*warning: no write
+            f,value,start,end,status;put,a,1,2,204;get,a,5,6,ok | --field info=status:204 | ^0.*0 of 1 write.*1 of 1 read
+            f,value,start,end,status;put,a,1,2,204;put,b,3,4,204;get,a,5,6,ok | --field info=status:204 | ^2.*no write was acknowledged
+            f,value,start,end,found;put,a,1,2,;get,a,3,4,true;del,,5,6,true;del,,7,8,false | --field absent=found:false | ^0
             f,value,start,end,status;del,,1,2,404;put,a,3,4,ok;get,,5,6,404 | --field absent=status:404 | ^1
             f,value,start,end,late;put,a,1,2,no;put,b,3,4,0.0;get,a,5,6,f | --field info=late | ^1.*info=late matched nothing
             f,value,start,end,late;put,a,1,2,nein;get,a,5,6,nein | --field info=late | ^65.*'nein' .2.
             f,value,start,end,timed_out;put,a,1,2,no;put,b,3,4,yes;get,a,5,6,no | --field info=timed_out | ^0(?!.*warning)
-            f,value,start,end,how;put,a,1,2,undone;get,a,5,6, | --field fail=how:undon | ^0.*warning.*matched nothing among 'undone'
+            f,value,start,end,how;put,a,1,2,undone;get,a,5,6, | --field fail=how:undon | ^2.*matched nothing among 'undone'
             f,value,start,end;put,f,1,2;get,f,5,6 | --field absent=value:false | ^0(?!.*warning)
             f,value,start,end;put,a,1,2;get,,5,6 | -- | ^1(?!.*nil-read).*no read returned a value
+            f,key,value,start_ms,end_ms,ok;put,c,5,7,8,fail;put,c,6,1,2,ok;get,c,5,10,20,ok;put,c,5,0,0,ok;put,s,8,50,60,ok;put,s,9,70,80,ok;get,s,8,400,410,ok | -- | ^1(?!.*hint).*The read of key s
+            f,value,start,end;incr,1,1,2;get,1,5,6 | -- | ^64.*inc, dec.*FUNCTION=FIELD:incr
+            {'seed':1};{'process':1,'type':'invoke','f':'read'} | -- | ^65.*remove it
+            {:process 1 :type :invoke :f :append :key 1 :value 'a' :time 1};{:process 1 :type :ok :f :append :key 1 :time 2} & {:process 2 :type :invoke :f :read :key 1 :time 3};{:process 2 :type :ok :f :read :key 1 :value 'a' :time 4} | --join | ^0
+            w(1,1,0,0);r(1,0,1,1) | -- | ^0.*holds: strong-session-serializable
+            w(1,1,0,0);r(1,0,1,1) | --consistency strict-serializable | ^2.*no times
+            f,value,start,end;put,a,1,2 | --ignore-doubt nothing-observed | ^0
+            f,value,start,end;put,a,1,2 | --ignore-doubt nothing | ^64.*nothing-observed
+            f,value,start,end;put,a,1,2 | --json | ^2.*"doubt":"nothing-observed"
             f,value,start,end;put,a,1,2;get,a,5,6 | --json | ^0.*"acknowledgedWrites":1,"constrainingReads":1
             f,value,t0,t1;put,a,11,12;get,a,15,16;get,a,17,18;get,a,soon,20 | -- | ^65(?!.*add --field).*not enough: on line 5
             {:process 1 :type :invoke :f :read};{:process 1 :type :ret :value 1 :err :none} | --field return=type:ret | ^1
@@ -104,24 +116,24 @@ class CheckSpellingProperties {
             {'process':0,'type':'invoke','f':'read','time':1};{'process':0,'type':'ok','f':'read','value':1,'time':3} & {'process':0,'type':'invoke','f':'write','value':1,'time':2} | --join | ^0.*new number
             {:process 0 :type :invoke :f :read :time 1};{:process 0 :type :ok :f :read :value 1 :time 3} & {:process 1 :type :invoke :f :write :value 1 :time 4} | --join | ^1
             {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read'} | --join | ^65.*part1:1.*no time
-            {:type :info :value [[:append 1 1]]};{:type :ok :value [[:r 1 [1]]]} | -- | ^0.*warning: no write
+            {:type :info :value [[:append 1 1]]};{:type :ok :value [[:r 1 [1]]]} | -- | ^2.*no write
             {:type :ok :value [[:append 1 1]]};{:type :ok :value [[:r 1 [1]]]} | -- | ^0(?!.*no write)
-            {'f':'txn','value':[['r',1,null]],'start':1,'end':2} | --model multi-register | ^0.*warning: no write
-            {'f':'write','value':[['w',1,1]],'output':false,'start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^0.*warning.*returned false
+            {'f':'txn','value':[['r',1,null]],'start':1,'end':2} | --model multi-register | ^2.*no write
+            {'f':'write','value':[['w',1,1]],'output':false,'start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^2.*returned false
             {'f':'write','value':[['w',1,1]],'output':'OK','start':1,'end':2};{'f':'txn','value':[['r',1,1]],'start':3,'end':4} | -- | ^0(?!.*warning)
-            f,value,output,start,end;broadcast,1,false,1,2;read,,[1],3,4 | -- | ^0.*warning.*returned false
-            f,value,start,end,code;put,a,1,2,200;put,b,3,4,409;get,b,5,6,200 | --field mismatch=code:409 | ^0.*warning.*also matches 'write'
-            f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^0.*warning.*also matches 'delete'
-            f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6, | -- | ^0.*warning.*STORED
+            f,value,output,start,end;broadcast,1,false,1,2;read,,[1],3,4 | -- | ^2.*returned false
+            f,value,start,end,code;put,a,1,2,200;put,b,3,4,409;get,b,5,6,200 | --field mismatch=code:409 | ^2.*also matches 'write'
+            f,value,start,end,err;put,a,1,2,;del,,3,4,NoKey;get,,5,6,NoKey | --field absent=err:NoKey | ^2.*delete.*returned false
+            f,value,start,end,error;put,a,1,2,;put,b,3,4,STORED;get,a,5,6, | -- | ^2.*STORED
             f,value,start,end,found;get,,1,2,false;put,a,3,4,false;get,a,5,6,true | --field absent=found:false | ^0(?!.*warning)
-            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,false, | --field absent=found:false | ^0.*warning.*whether a delete found
-            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,true,;del,,7,8,true, | --field absent=found:false | ^0.*warning.*whether a delete found
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,false, | --field absent=found:false | ^2.*delete.*returned false
+            f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,true,;del,,7,8,true, | --field absent=found:false | ^2.*delete.*returned true
             f,value,start,end,found,error;put,a,1,2,,;get,a,3,4,true,;del,,5,6,,;del,,7,8,false,timeout | --field absent=found:false | ^0(?!.*warning)
             {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0.*warning.*returned false
             {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':false,'start':1,'end':2};{'f':'read','value':[],'start':3,'end':4} | --model bank | ^[^01].*no read returned an account
             {'f':'transfer','value':{'from':0,'to':1,'amount':1},'output':true,'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0(?!.*ignores)
             {'f':'transfer','value':{'from':0,'to':1,'amount':1},'start':1,'end':2};{'f':'read','value':[4,6],'start':3,'end':4};{'f':'read','value':[4,6],'start':5,'end':6} | --model bank | ^0(?!.*ignores)
-            f,value,output,start,end;put,a,,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0.*warning.*ignores the result
+            f,value,output,start,end;put,a,,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^2.*ignores the result
             f,value,output,start,end;put,a,a,1,2;put,b,b,3,4;get,,b,5,6 | -- | ^0(?!.*warning)
             thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 & thread,f,value,start,end;0,put,a,1,2;1,get,a,3,4;1,get,a,5,6 | --json | ^0.*need --join
             {'process':0,'type':'invoke','f':'read','time':1} & {'process':1,'type':'invoke','f':'read','time':'2026-01-01T00:00:00Z'} | --join | ^65.*part1:1.*one form

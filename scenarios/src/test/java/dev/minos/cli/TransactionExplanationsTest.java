@@ -148,10 +148,10 @@ class TransactionExplanationsTest {
     }
 
     @Test
-    void aPassNamesACompletionWithOtherSteps() throws IOException {
+    void aCompletionWithOtherStepsIsNoPass() throws IOException {
         for (String done : List.of("", "[:w 1 6]", "[:w 2 5]", "[:r 1 nil]", "[:w 1 5] [:w 2 5]")) {
-            check(0, event("invoke", 0, "[:r 1] [:w 1 5]") + event("ok", 0, "[:r 1 nil] " + done));
-            says("warning: the steps of T0 differ between its invocation");
+            check(2, event("invoke", 0, "[:r 1] [:w 1 5]") + event("ok", 0, "[:r 1 nil] " + done));
+            says("the steps of T0 differ between its invocation");
         }
         check(0, event("invoke", 0, "[:r 1] [:w 1 5]") + event("ok", 0, "[:r 1 nil] [:w 1 5]"));
         assertFalse(out.toString().contains("warning"), out.toString());
@@ -225,7 +225,7 @@ class TransactionExplanationsTest {
     @Test
     void ofALongTransactionTheChangedStepIsQuoted() throws IOException {
         String steps = "[:r 0 nil] " + repeat(30, i -> "[:w " + i + " 1] ");
-        check(0, event("invoke", 0, steps + "[:w :y 2]") + event("ok", 0, steps));
+        check(2, event("invoke", 0, steps + "[:w :y 2]") + event("ok", 0, steps));
         says("its invocation, whose step 32 is [:w :y 2], and its completion, which ends after step 31;");
     }
 

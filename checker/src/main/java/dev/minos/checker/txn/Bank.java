@@ -2,8 +2,12 @@ package dev.minos.checker.txn;
 
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.Anomaly.Evidence;
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.Validity;
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.txn.internal.bank.Balances;
 import dev.minos.checker.txn.internal.bank.BankReads;
 import dev.minos.history.History;
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bank {
     private static final String WRONG_TOTAL = "wrong-total";
+    private static final String INFERRED = "the total itself, which is inferred from the reads; state it with --total";
 
     /**
      * What the reads must show.
@@ -48,19 +53,35 @@ public final class Bank {
 
     /**
      * Finds the anomalies {@code nil-balance}, {@code wrong-total} and {@code negative-value}, at most one for each read.
-     * A read without accounts has a wrong total. The result has the detail {@code total}, warns of an account that is not
+     * A read without accounts has a wrong total. The result has the detail {@code total}, and {@code not checked} if that is inferred. It warns of an account that is not
      * in every read, and is unknown if nothing shows that there are accounts.
      *
      * @throws MalformedTransactionException if a read returned something other than balances or nil
      */
     public static CheckResult check(History history, Options options) {
-        return check(history, options, SearchBudget.unlimited());
+        return check(history, options, CheckOptions.defaults());
     }
 
-    /** The same, but unknown if it is not decided within the timeout. */
-    public static CheckResult check(History history, Options options, Duration timeout) {
+    /** The same with the timeout and the ignored doubts of {@code limits}. */
+    public static CheckResult check(History history, Options options, CheckOptions limits) {
+        long start = System.nanoTime();
+        CheckResult result = Doubts.applied(
+                decide(history, options, limits),
+                Duration.ofNanos(System.nanoTime() - start),
+                history,
+                limits,
+                Doubts.Guarantee.BANK,
+                (other, brief) -> decide(other, options, brief));
+        Doubt alone = Doubt.Kind.NOTHING_OBSERVED.ofPass(
+                "there is nothing to check: one read has no total to be compared with; state it with --total");
+        return result.validity() == Validity.VALID && result.operations() == 1 && options.total() == null
+                ? Doubts.raise(alone, result, limits)
+                : result;
+    }
+
+    private static CheckResult decide(History history, Options options, CheckOptions limits) {
         try {
-            return check(history, options, SearchBudget.of(timeout));
+            return check(history, options, SearchBudget.of(limits.timeout()));
         } catch (SearchBudget.Exceeded spent) {
             return CheckResult.unknown(spent.reason());
         }
@@ -103,7 +124,8 @@ public final class Bank {
         if (ignored != null) {
             result = result.withWarning(ignored);
         }
-        return total == null ? result : result.withDetail("total", List.of(total.toPlainString()));
+        result = total == null ? result : result.withDetail("total", List.of(total.toPlainString()));
+        return total == null || known != null ? result : result.withDetail("not checked", List.of(INFERRED));
     }
 
     private static @Nullable Anomaly anomaly(Balances read, @Nullable BigDecimal total, Options options) {

@@ -1,6 +1,7 @@
 package dev.minos.checker.txn;
 
 import dev.minos.checker.internal.budget.SearchBudget;
+import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.txn.internal.decide.Decision;
 import dev.minos.checker.txn.internal.observe.Observations;
 import dev.minos.history.History;
@@ -55,8 +56,20 @@ public final class Isolation {
         long start = System.nanoTime();
         try {
             Observations seen = Observations.of(history, model, initial, SearchBudget.of(timeout));
+            Decision decision = Decision.of(seen, levels, timeout.minusNanos(System.nanoTime() - start));
+            Duration checking = Duration.ofNanos(System.nanoTime() - start);
             return new IsolationResult(
-                    seen, levels, Decision.of(seen, levels, timeout.minusNanos(System.nanoTime() - start)));
+                    seen,
+                    levels,
+                    decision,
+                    (asRead, limits) -> Doubts.applied(
+                            asRead,
+                            checking,
+                            history,
+                            limits.withTimeout(timeout),
+                            Doubts.Guarantee.ISOLATION,
+                            (other, brief) -> check(other, model, levels, brief.timeout(), initial)
+                                    .asRead(brief)));
         } catch (SearchBudget.Exceeded spent) {
             return new IsolationResult(levels, spent.reason());
         }

@@ -1,16 +1,20 @@
 package dev.minos.checker.txn;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.txn.internal.decide.Decision;
 import dev.minos.checker.txn.internal.observe.Caveats;
 import dev.minos.checker.txn.internal.observe.Observations;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link Isolation#check} found. Immutable. */
@@ -20,12 +24,20 @@ public final class IsolationResult {
     private final List<Anomaly> anomalies;
     private final @Nullable String reason;
     private final List<String> found;
-    private final List<String> warnings;
+    private final @Nullable String ownWriteWarning;
+    private final List<Doubt> doubts = new ArrayList<>();
+    private final BiFunction<CheckResult, CheckOptions, CheckResult> rules;
     private final int transactions;
     private final int keys;
     private final boolean vacuous;
 
-    IsolationResult(Observations seen, List<IsolationLevel> requested, Decision decision) {
+    /** @param rules applies the rules of doubt to the result as read */
+    IsolationResult(
+            Observations seen,
+            List<IsolationLevel> requested,
+            Decision decision,
+            BiFunction<CheckResult, CheckOptions, CheckResult> rules) {
+        this.rules = rules;
         this.requested = List.copyOf(requested);
         verdicts = decision.verdicts();
         anomalies = decision.anomalies();
@@ -35,12 +47,16 @@ public final class IsolationResult {
                 : decision.reason();
         found = counts(anomalies, seen.counts());
         boolean allowed = anomalies.stream().noneMatch(anomaly -> anomaly.name().equals("internal"));
-        warnings = Stream.of(
-                        allowed ? seen.ownWriteWarning() : null,
-                        Caveats.changedSteps(seen.history()),
-                        Caveats.ignoredResult(seen.history()))
-                .flatMap(Stream::ofNullable)
-                .toList();
+        ownWriteWarning = allowed ? seen.ownWriteWarning() : null;
+        String changed = Caveats.changedSteps(seen.history());
+        if (changed != null) {
+            doubts.add(Doubt.Kind.UNUSED_RESULTS.ofPass(changed));
+        }
+        String ignored = Caveats.ignoredResult(seen.history());
+        if (ignored != null) {
+            doubts.add(Doubt.Kind.UNUSED_RESULTS.ofPass(ignored));
+            doubts.add(Doubt.Kind.UNUSED_RESULTS.ofViolation(ignored));
+        }
         keys = seen.keys();
         vacuous = !seen.hasReads();
     }
@@ -51,7 +67,9 @@ public final class IsolationResult {
         this.reason = reason;
         verdicts = Map.of();
         anomalies = List.of();
-        found = warnings = List.of();
+        found = List.of();
+        ownWriteWarning = null;
+        rules = (asRead, options) -> asRead;
         transactions = keys = 0;
         vacuous = false;
     }
@@ -72,26 +90,33 @@ public final class IsolationResult {
      * The verdict for all requested levels together, with the anomalies that they forbid: one cycle for each name, and
      * at most ten of any other name. It is unknown if the history {@link #isVacuous}. Its details are {@code holds},
      * {@code not} and {@code undecided}, and {@code found}, such as "13 G1a", if there are more anomalies than it lists. It
-     * warns of a transaction that misses its own write, and of a completion whose steps differ from the invocation's.
+     * warns of a transaction that misses its own write. A {@link Doubt} makes it unknown.
      */
     public CheckResult result() {
-        return vacuous && transactions > 0
-                ? CheckResult.unknown("there is nothing to check: no ok transaction reads")
-                : resultEvenIfVacuous();
+        return result(CheckOptions.defaults());
     }
 
-    /** The same, but a history without reads is valid. */
-    public CheckResult resultEvenIfVacuous() {
-        CheckResult result = reason == null ? CheckResult.of(transactions, anomalies) : CheckResult.unknown(reason);
-        for (String warning : warnings) {
-            result = result.withWarning(warning);
+    /** The same, but for the doubts that these options ignore. */
+    public CheckResult result(CheckOptions options) {
+        return rules.apply(asRead(options), options);
+    }
+
+    CheckResult asRead(CheckOptions options) {
+        if (vacuous && transactions > 0) {
+            return CheckResult.unknown("there is nothing to check: no ok transaction reads");
         }
+        CheckResult result = reason == null ? CheckResult.of(transactions, anomalies) : CheckResult.unknown(reason);
+        result = ownWriteWarning == null ? result : result.withWarning(ownWriteWarning);
         result = found.isEmpty() ? result : result.withDetail("found", found);
-        return transactions == 0
-                ? result
-                : result.withDetail("holds", texts(strongestHolding()))
-                        .withDetail("not", texts(weakestRefuted()))
-                        .withDetail("undecided", texts(undecided()));
+        if (transactions > 0) {
+            result = result.withDetail("holds", texts(strongestHolding()))
+                    .withDetail("not", texts(weakestRefuted()))
+                    .withDetail("undecided", texts(undecided()));
+        }
+        for (Doubt doubt : doubts) {
+            result = result.doubt() == null ? Doubts.raise(doubt, result, options) : result;
+        }
+        return result;
     }
 
     /** Whether no ok transaction reads, so that any store would pass. */

@@ -18,7 +18,10 @@ import net.jqwik.api.Property;
 
 class BoundedStalenessProperties {
     private static Validity check(History history, long boundNanos) {
-        return BoundedStaleness.check(history, Duration.ofNanos(boundNanos), CheckOptions.defaults())
+        return BoundedStaleness.check(
+                        history,
+                        Duration.ofNanos(boundNanos),
+                        CheckOptions.defaults().ignoringDoubts())
                 .validity();
     }
 
@@ -71,7 +74,8 @@ class BoundedStalenessProperties {
                 .at(54)
                 .ok(2, "a")
                 .build();
-        String sentence = BoundedStaleness.check(history, Duration.ofNanos(10), CheckOptions.defaults())
+        String sentence = BoundedStaleness.check(
+                        history, Duration.ofNanos(10), CheckOptions.defaults().ignoringDoubts())
                 .anomalies()
                 .get(0)
                 .description();
@@ -85,7 +89,10 @@ class BoundedStalenessProperties {
         clients.at(3).ok(1).at(4).ok(2);
         clients.at(50).invoke(1, "read", "x").at(51).invoke(2, "read", "x");
         clients.at(52).ok(1, "a").at(53).ok(2, "b");
-        String sentence = BoundedStaleness.check(clients.build(), Duration.ofNanos(10), CheckOptions.defaults())
+        String sentence = BoundedStaleness.check(
+                        clients.build(),
+                        Duration.ofNanos(10),
+                        CheckOptions.defaults().ignoringDoubts())
                 .anomalies()
                 .get(0)
                 .description();

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Every measure against its definition, tried out in the dumbest way on small histories of one key. */
 class ConsistencyProperties {
     private static ModeConsistency measure(History history) {
-        return Consistency.measure(history, CheckOptions.defaults().withThreads(1))
+        return Consistency.measure(
+                        history, CheckOptions.defaults().ignoringDoubts().withThreads(1))
                 .modes()
                 .get(0);
     }

@@ -59,7 +59,8 @@ class DefinitionProperties {
     }
 
     private static ModeConsistency measure(History history) {
-        return Consistency.measure(history, CheckOptions.defaults().withThreads(1))
+        return Consistency.measure(
+                        history, CheckOptions.defaults().ignoringDoubts().withThreads(1))
                 .modes()
                 .get(0);
     }

@@ -34,7 +34,8 @@ class EverySmallHistoryTest {
             Act.cas(null, 1L, End.OK),
             Act.cas(2L, null, End.INFO));
 
-    private final CheckOptions options = CheckOptions.defaults().withThreads(1);
+    private final CheckOptions options =
+            CheckOptions.defaults().ignoringDoubts().withThreads(1);
 
     @Test
     void threeOperationsOfEveryKind() {

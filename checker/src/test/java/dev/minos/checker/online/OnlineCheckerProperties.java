@@ -146,7 +146,8 @@ class OnlineCheckerProperties {
     }
 
     private static Decision decision(History history) {
-        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withThreads(1));
+        Verdict verdict = Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withThreads(1));
         return switch (verdict.word()) {
             case "linearizable" -> Decision.LINEARIZABLE;
             case "violated" -> Decision.VIOLATED;

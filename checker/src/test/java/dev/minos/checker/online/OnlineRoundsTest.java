@@ -57,7 +57,7 @@ class OnlineRoundsTest {
         assertTrue(mayGiveUp || online != Decision.UNKNOWN, "given up");
         if (online != Decision.UNKNOWN) {
             String offline = Linearizability.check(
-                            history, CheckOptions.defaults().withThreads(1))
+                            history, CheckOptions.defaults().ignoringDoubts().withThreads(1))
                     .word();
             assertEquals(offline, online.name().toLowerCase(java.util.Locale.ROOT));
         }

@@ -41,7 +41,7 @@ public final class HelpLayout {
                     new Group(
                             "What to check",
                             "--model --consistency --mode --max-staleness --initial --total --negative-balances"
-                                    + " --fail-on-vacuous"),
+                                    + " --ignore-doubt --fail-on-vacuous"),
                     new Group(
                             "Reading the file",
                             "--format --field --time-unit --join --independent --single-key --nil-read --failed-cas"),

@@ -95,7 +95,8 @@ final class Running {
     /** Tries Knossos on one write first, so that a broken installation costs no run. */
     void askKnossos() {
         History write = History.builder().invoke(0, "write", "x", "a").ok(0).build();
-        if (Linearizability.check(write, CheckOptions.defaults().withEngine(Engine.KNOSSOS))
+        if (Linearizability.check(
+                        write, CheckOptions.defaults().ignoringDoubts().withEngine(Engine.KNOSSOS))
                 instanceof Verdict.Unknown unknown) {
             throw new UsageException(unknown.reason() + ".");
         }

@@ -158,7 +158,7 @@ public final class MaelstromWorkload implements WorkloadProvider {
         String expected = context.level();
         List<IsolationLevel> levels = expected == null ? settings.levels() : Settings.levels(expected);
         return Isolation.check(own, model, levels, context.options().timeout())
-                .result()
+                .result(context.options())
                 .withDetail(
                         CheckContext.LEVEL,
                         levels.stream().map(IsolationLevel::text).toList());

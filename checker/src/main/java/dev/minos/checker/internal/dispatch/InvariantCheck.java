@@ -48,13 +48,9 @@ public final class InvariantCheck implements PartCheck.Decider {
         return new InvariantCheck(history, history.byKey(), ConfiguredModel.of(options.model()), invariant);
     }
 
-    public List<KeyResult> keys(CheckRun run) {
-        return PartCheck.run(history, partition, run, () -> this);
-    }
-
     /** The verdict with named anomalies, and with the figures and warnings of all keys. */
     public CheckResult result(CheckRun run) {
-        List<KeyResult> keys = keys(run);
+        List<KeyResult> keys = PartCheck.run(history, partition, run, () -> this);
         CheckResult result =
                 CheckResult.of(Verdicts.of(keys, System.nanoTime() - run.startNanos(), "valid"), example -> {
                     String name = names.get(example.culprit().invoked());
@@ -62,7 +58,7 @@ public final class InvariantCheck implements PartCheck.Decider {
                 });
         Tally all = new Tally();
         tallies.forEach((part, one) -> all.add(keys.get(part).key(), one));
-        return all.addedTo(result);
+        return all.addedTo(result, run.options());
     }
 
     @Override

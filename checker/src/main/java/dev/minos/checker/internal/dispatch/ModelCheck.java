@@ -1,10 +1,12 @@
 package dev.minos.checker.internal.dispatch;
 
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
 import dev.minos.checker.Model;
+import dev.minos.checker.Models;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.generic.ModelCounterexample;
@@ -23,10 +25,13 @@ import dev.minos.checker.internal.model.QueueModel;
 import dev.minos.checker.internal.monitor.Monitors;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
+import dev.minos.checker.internal.order.BlockOrder;
 import dev.minos.history.Event;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
 import dev.minos.history.Partition;
+import dev.minos.history.internal.column.EqualTimes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -35,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a model given by steps. One thread. */
@@ -53,7 +59,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
         boolean isOwn = !ConfiguredModel.of(model).isBuiltIn();
-        Partition partition = isOwn && !model.perKey() ? history.asOneObject() : history.byKey();
+        Partition partition = partition(model, history);
         ModelInput input = new ModelInput(model, history);
         Admission.refuseUnknown(model, history, input, partition, run.deadlineNanos());
         if (isOwn && model.perKey()) {
@@ -70,6 +76,47 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                 run,
                 () -> new ModelCheck<>(
                         history, partition, model, input, run.options().engine()));
+    }
+
+    private static Partition partition(Model<?> model, History history) {
+        return ConfiguredModel.of(model).isBuiltIn() || model.perKey() ? history.byKey() : history.asOneObject();
+    }
+
+    /**
+     * Whether each key has a linearization that also keeps the order of every client among its equal times.
+     *
+     * @param passed the results without that order. Only the indeterminate operations that they use are tried.
+     * @param effort how long to search
+     */
+    public static boolean keepsClientOrder(
+            History history, CheckOptions options, List<KeyResult> passed, Effort effort) {
+        Model<?> model = options.model();
+        Partition partition = partition(model, history);
+        ModelCheck<?> check =
+                new ModelCheck<>(history, partition, model, new ModelInput(model, history), Engine.SEARCH);
+        PartCheck.Decider decider = (part, budget, round) ->
+                check.withClientOrder(part, passed.get(part), budget, effort == Effort.LITTLE ? effort : round);
+        return PartCheck.run(history, partition, new CheckRun(options, System.nanoTime(), keys -> {}), () -> decider)
+                .stream()
+                .allMatch(key -> key.decision() == Decision.LINEARIZABLE);
+    }
+
+    private KeyResult withClientOrder(int part, KeyResult passed, SearchBudget budget, Effort effort) {
+        EqualTimes ties = Objects.requireNonNull(history.equalTimes());
+        List<Integer> witness = passed.witness().operations();
+        if (Models.register(model) && BlockOrder.exists(history, ties, witness)) {
+            return passed;
+        }
+        Set<Integer> used = witness.stream().map(history::invoked).collect(Collectors.toSet());
+        List<Operation> operations = operations(part, false, budget);
+        operations.removeIf(op -> op.outcome() == Outcome.INFO && !used.contains(op.invoked()));
+        Key key = new Key(part, operations, budget, new Stopwatch(System::nanoTime));
+        int[][] predecessors = ties.predecessors(
+                key.whole.operations.stream().mapToInt(Operation::invoked).toArray(),
+                key.whole.operations.stream().mapToInt(Operation::completed).toArray());
+        return ModelSearch.finds(key.ofKey, key.whole, predecessors, key.searchBudget(effort))
+                ? passed
+                : key.result(ENGINE, Decision.VIOLATED, Finding.no(""), null);
     }
 
     static void refuseUnnumberedClients(History history) {

@@ -29,6 +29,8 @@ public final class ModelSearch<S> {
     private final IndeterminateCounts usage;
     private final Configurations visited;
     private final @Nullable CounterCeiling ceiling;
+    /** Per operation, those that must take effect before it although they overlap it; null if there are none. */
+    private final int @Nullable [][] predecessors;
     /** Per operation its slot while it is open, -1 for optional ones; and per slot the operation open now. */
     private final int[] slot;
 
@@ -50,7 +52,13 @@ public final class ModelSearch<S> {
     private int[] taken = new int[64];
     private int[] next = new int[64];
 
-    private ModelSearch(Model<S> model, ModelHistory history, SearchBudget budget, @Nullable CounterCeiling ceiling) {
+    private ModelSearch(
+            Model<S> model,
+            ModelHistory history,
+            SearchBudget budget,
+            @Nullable CounterCeiling ceiling,
+            int @Nullable [][] predecessors) {
+        this.predecessors = predecessors;
         this.ceiling = ceiling;
         this.h = history;
         this.budget = budget;
@@ -77,10 +85,29 @@ public final class ModelSearch<S> {
         if (configured.base() instanceof AppendModel) {
             return new AppendSearch(history, configured::ignores, budget).decide((String) model.initial());
         }
-        ModelSearch<S> search =
-                new ModelSearch<>(model, history, budget, CounterCeiling.of(configured, model.initial(), history));
+        ModelSearch<S> search = new ModelSearch<>(
+                model, history, budget, CounterCeiling.of(configured, model.initial(), history), null);
         int[] order = search.search();
         return order == null ? Finding.no(Phrases.NO_ORDER, search.blame()) : Finding.yes(order);
+    }
+
+    /**
+     * Whether a linearization was found in which each operation comes after its predecessors, which must be required ones.
+     *
+     * @throws SearchBudget.Exceeded when it gave up
+     */
+    public static <S> boolean finds(Model<S> model, ModelHistory history, int[][] predecessors, SearchBudget budget) {
+        return new ModelSearch<>(model, history, budget, null, predecessors).search() != null;
+    }
+
+    private boolean isReady(int op, int moment) {
+        for (int i = 0; predecessors != null && i < predecessors[op].length; i++) {
+            int before = predecessors[op][i];
+            if (h.completed[before] >= moment && !(begun(before, moment) && has(before))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private int[] blame() {
@@ -193,7 +220,11 @@ public final class ModelSearch<S> {
         int state = steps.next((int) record[0], op);
         moveTo(moment);
         for (int other : open) {
-            if (other >= 0 && steps.observes(other) && !has(other) && steps.next(state, other) == state) {
+            if (other >= 0
+                    && steps.observes(other)
+                    && !has(other)
+                    && steps.next(state, other) == state
+                    && isReady(other, moment)) {
                 observe(other);
             }
         }
@@ -210,7 +241,10 @@ public final class ModelSearch<S> {
                     break;
                 }
                 flip(~event);
-            } else if (h.required(event) && steps.observes(event) && steps.next(state, event) == state) {
+            } else if (h.required(event)
+                    && steps.observes(event)
+                    && steps.next(state, event) == state
+                    && isReady(event, at)) {
                 observe(event);
             }
             at++;
@@ -247,7 +281,7 @@ public final class ModelSearch<S> {
         long[] required = new long[open.length];
         int count = 0;
         for (int op : open) {
-            if (op >= 0 && !has(op) && steps.next(state, op) != Steps.IMPOSSIBLE) {
+            if (op >= 0 && !has(op) && steps.next(state, op) != Steps.IMPOSSIBLE && isReady(op, moment)) {
                 required[count++] = (long) h.completed[op] << 32 | op;
             }
         }
@@ -258,7 +292,9 @@ public final class ModelSearch<S> {
         }
         for (int id = 0; id < classes.length; id++) {
             int member = usage.used(used, id);
-            if (member < classes[id].length && begun(classes[id][member], moment)) {
+            if (member < classes[id].length
+                    && begun(classes[id][member], moment)
+                    && isReady(classes[id][member], moment)) {
                 int after = steps.next(state, classes[id][member]);
                 if (after != Steps.IMPOSSIBLE && after != state) {
                     out[count++] = ~id;

@@ -7,6 +7,7 @@ import dev.minos.checker.Model;
 import dev.minos.checker.Models;
 import dev.minos.checker.NilRead;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.doubt.Rewrites;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.history.History;
@@ -53,7 +54,7 @@ public final class Hints {
         this.counterexample = counterexample;
         // A rewritten history has no marks and a process for each operation, so any late read would be final.
         boolean onlyFinal = plain.name().equals("counter-final");
-        this.operations = trials.operations(trials.violated[0]).stream()
+        this.operations = trials.operations(trials.shownPart).stream()
                 .filter(op -> !onlyFinal || !op.f().equals(Operation.READ) || op.equals(counterexample.culprit()))
                 .toList();
         this.plain = plain;
@@ -91,6 +92,11 @@ public final class Hints {
     }
 
     private List<String> find() {
+        // The trials lack the order of most clients among equal times, so they cannot see a violation that needs it.
+        if (trials.shown.equalTimes() != null
+                && trials.passes(Rewrites.withIndeterminate(operations, op -> false), trials.model())) {
+            return List.of();
+        }
         String failed = failedOperation();
         if (failed != null) {
             return List.of(failed);
@@ -102,7 +108,9 @@ public final class Hints {
         List<String> hints = new ArrayList<>();
         String types = numberTypes();
         InitialHint initial = InitialHint.find(trials, plain);
-        Trials.Effect anyNil = readsNil() ? trials.effect(Models.withNilRead(NilRead.ANY, trials.model())) : null;
+        // Outside Knossos' convention, accepting any nil would only hide a lost key.
+        boolean mayBeKnossos = readsNil() && !trials.isHomeMade();
+        Trials.Effect anyNil = mayBeKnossos ? trials.effect(Models.withNilRead(NilRead.ANY, trials.model())) : null;
         if (types != null) {
             hints.add(types);
         }
@@ -114,7 +122,7 @@ public final class Hints {
             hints.add("a read of nil means \"absent\" here, but Knossos accepts it in any state: with --nil-read any "
                     + anyNil.words());
         }
-        InitialHint both = hints.isEmpty() && readsNil() && !beginsEmpty()
+        InitialHint both = hints.isEmpty() && mayBeKnossos && !beginsEmpty()
                 ? InitialHint.find(trials, Models.withNilRead(NilRead.ANY, plain))
                 : null;
         if (both != null) {

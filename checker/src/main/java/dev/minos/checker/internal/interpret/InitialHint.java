@@ -2,6 +2,7 @@ package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.Model;
 import dev.minos.checker.Models;
+import dev.minos.checker.internal.doubt.Rewrites;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -26,7 +27,7 @@ record InitialHint(String option, Trials.Effect effect) {
 
     /** One value for all keys if that does as much as values by key; null if neither explains the violation. */
     static @Nullable InitialHint find(Trials trials, Model<?> plain) {
-        List<Operation> shown = trials.operations(trials.violated[0]);
+        List<Operation> shown = trials.operations(trials.shownPart);
         if (Transactions.areOf(plain)) {
             Map<Object, @Nullable Object> registers = InitialGuesses.ofRegisters(shown);
             Set<@Nullable Object> values = new HashSet<>(registers.values());
@@ -38,7 +39,7 @@ record InitialHint(String option, Trials.Effect effect) {
         for (Object guess : InitialGuesses.of(plain, shown)) {
             if (trials.passes(trials.shown, Models.beginningWith(guess, plain))) {
                 InitialHint common = common(trials, plain, guess);
-                if ((common != null && common.effect.others() == 0) || trials.key(trials.violated[0]) == null) {
+                if ((common != null && common.effect.others() == 0) || trials.key(trials.shownPart) == null) {
                     return common;
                 }
                 InitialHint byKey = byKey(trials, plain, confirmedGuesses(trials, plain));
@@ -51,7 +52,7 @@ record InitialHint(String option, Trials.Effect effect) {
 
     /** A hint at an initial value that explains everything up to the culprit, with the violation that then remains. */
     static List<String> partial(Trials trials, Model<?> plain, Operation culprit) {
-        List<Operation> shown = trials.operations(trials.violated[0]);
+        List<Operation> shown = trials.operations(trials.shownPart);
         History prefix = upTo(culprit, shown, op -> false);
         for (Object guess : Transactions.areOf(plain)
                 ? new HashSet<>(InitialGuesses.ofRegisters(shown).values())

@@ -1,5 +1,6 @@
 package dev.minos.checker.internal.interpret;
 
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Validity;
 import dev.minos.checker.txn.Isolation;
 import dev.minos.checker.txn.IsolationLevel;
@@ -56,7 +57,7 @@ public record IsolationCheck(IsolationResult result, List<String> notes, List<St
     private static boolean holdsFromZero(History history, List<IsolationLevel> levels, Duration timeout) {
         try {
             IsolationResult trial = Isolation.check(history, TransactionModel.RW_REGISTER, levels, timeout, key -> 0);
-            return trial.result().validity() == Validity.VALID;
+            return trial.result(CheckOptions.defaults().ignoringDoubts()).validity() == Validity.VALID;
         } catch (MalformedTransactionException | OutOfMemoryError unconfirmed) {
             return false;
         }

@@ -44,6 +44,10 @@ public record Recognition(String model, String others) {
             List.of("read", "broadcast"),
             List.of("generate"));
 
+    private static final String FUNCTIONS =
+            "read, write, delete, cas, append (registers), enqueue, dequeue (queue), add,"
+                    + " inc, dec (counter, set), acquire or release (mutex)";
+
     private static final Pattern WRITE_STEPS = Pattern.compile("(\\[[^\\[]+)?\\[\\[:?w(rite)?[, ]");
     private static final Pattern READ_STEPS = Pattern.compile("\\[\\[:?r(ead)?[, ]");
 
@@ -81,16 +85,6 @@ public record Recognition(String model, String others) {
             return setOrCounter(history);
         } else if (Set.of("add", "inc", "dec", Operation.READ).containsAll(functions)) {
             return counter(history);
-        }
-        for (String f : functions) {
-            String advice = f.matches("(?i)(try|un)?[-_]?lock")
-                    ? "a lock, name the operations acquire and release (model mutex)"
-                    : f.matches("(?i)push|pop|offer|take|publish|consume")
-                            ? "a FIFO queue, name the operations enqueue and dequeue (model queue)"
-                            : null;
-            if (advice != null) {
-                throw new IllegalArgumentException("no model has the operation \"" + f + "\"; for " + advice);
-            }
         }
         refuseStray(history, functions);
         boolean appends = functions.contains("append")
@@ -143,8 +137,10 @@ public record Recognition(String model, String others) {
         List<String> best = Collections.min(
                 OBJECTS, Comparator.comparingLong(object -> strays.apply(object).count()));
         int op = strays.apply(best).findFirst().orElseThrow();
+        String name = history.recorded(op).f();
         throw new IllegalArgumentException("the model that fits best has no operation \"" + history.f(op) + "\" (index "
-                + history.index(op) + "); remove it, or rename it to one of " + String.join(", ", best));
+                + history.index(op) + "). If that is another name for " + FUNCTIONS + ", say so with"
+                + " --field FUNCTION=FIELD:" + name + "; otherwise remove it, or use --model CLASS");
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.minos.checker.internal.interpret;
 
 import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Counterexample;
 import dev.minos.checker.Engine;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.KeyResult.Decision;
@@ -15,6 +16,7 @@ import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.Partition;
 import dev.minos.history.Values;
+import dev.minos.history.internal.format.HistoryFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,8 +43,8 @@ final class Trials {
     private final List<KeyResult> keys;
     private final long deadline;
 
-    /** The parts of the violated keys; the first is the one whose counterexample is shown. */
-    final int[] violated;
+    /** The part of the key whose counterexample is shown. */
+    final int shownPart;
 
     /** The operations of the key that is shown. */
     final History shown;
@@ -51,15 +53,17 @@ final class Trials {
         this.history = history;
         this.format = format;
         this.partition = history.byKey();
-        this.options = options.withEngine(Engine.AUTO);
+        this.options = options.withEngine(Engine.AUTO).ignoringDoubts();
         this.keys = verdict.keys();
         Duration least = options.gracePeriod() == null ? LEAST : LEAST_IF_NOT_EXHAUSTIVE;
         this.deadline = System.nanoTime()
                 + allowance(options.timeout(), least, verdict.nanos()).toNanos();
-        this.violated = IntStream.range(0, keys.size())
-                .filter(part -> keys.get(part).decision() == Decision.VIOLATED)
-                .toArray();
-        this.shown = history.select(op -> history.key(op) == partition.key(violated[0]));
+        Counterexample example = verdict.counterexample();
+        this.shownPart = IntStream.range(0, keys.size())
+                .filter(part -> example.equals(keys.get(part).counterexample()))
+                .findFirst()
+                .orElseThrow();
+        this.shown = history.select(op -> history.key(op) == partition.key(shownPart));
     }
 
     /** The time for the hints of a check that took so long. */
@@ -70,6 +74,10 @@ final class Trials {
     private static Duration allowance(Duration timeout, Duration least, long checkNanos) {
         Duration wanted = Duration.ofNanos(Math.max(least.toNanos(), FACTOR * checkNanos));
         return wanted.compareTo(timeout) < 0 ? wanted : timeout;
+    }
+
+    boolean isHomeMade() {
+        return HistoryFile.isHomeMade(format);
     }
 
     boolean isOver() {

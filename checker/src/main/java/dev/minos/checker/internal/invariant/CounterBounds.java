@@ -111,7 +111,7 @@ public final class CounterBounds implements Invariant {
             }
         }
         String others = misses > 1 ? "; " + misses + " of " + reads + " reads are out of bounds" : "";
-        return first == null ? Result.valid("") : Result.violated(explain(history, operations, first, start, others));
+        return first == null ? Result.valid() : Result.violated(explain(history, operations, first, start, others));
     }
 
     /** Position and operation of each invocation and acknowledgement, in order; failed adds have none. */

@@ -67,7 +67,7 @@ public final class FinalSet implements Invariant {
                 comparison.add(op);
             }
         }
-        return comparison.result();
+        return comparison.result(tally);
     }
 
     /** The adds of one key against its last read. */
@@ -111,7 +111,7 @@ public final class FinalSet implements Invariant {
             }
         }
 
-        Result result() {
+        Result result(Tally tally) {
             if (!lost.isEmpty() || !unexpected.isEmpty()) {
                 return Result.violated(explain());
             }
@@ -119,12 +119,12 @@ public final class FinalSet implements Invariant {
                 return Result.unknown("the last read (index " + read.index() + ") is not final: it lacks " + named(late)
                         + ", acknowledged only after it began; end the test with a read");
             }
-            return Result.valid(
-                    onlyFailed.isEmpty()
-                            ? ""
-                            : "the last read contains " + named(onlyFailed) + ", whose add failed. Like Jepsen's"
-                                    + " checker/set, set-final accepts that; the model set does not. Record a timeout"
-                                    + " as :info, not as :fail");
+            if (!onlyFailed.isEmpty()) {
+                tally.tolerate("the last read contains " + named(onlyFailed) + ", whose add failed. Like Jepsen's"
+                        + " checker/set, set-final accepts that; the model set does not. Record a timeout as :info, not"
+                        + " as :fail");
+            }
+            return Result.valid();
         }
 
         private Counterexample explain() {

@@ -18,8 +18,8 @@ public interface Invariant {
             String reason,
             @Nullable Counterexample counterexample,
             @Nullable String anomaly) {
-        public static Result valid(String remark) {
-            return new Result(true, remark, null, null);
+        public static Result valid() {
+            return new Result(true, "", null, null);
         }
 
         public static Result unknown(String reason) {

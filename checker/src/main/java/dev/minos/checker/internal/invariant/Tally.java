@@ -1,6 +1,9 @@
 package dev.minos.checker.internal.invariant;
 
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.Validity;
 import dev.minos.checker.internal.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +24,7 @@ public final class Tally {
     private final Map<String, List<long[]>> latencies = new LinkedHashMap<>();
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<Doubt> doubts = new ArrayList<>();
 
     /** Adds to the figure {@code name-count}. */
     public void count(String name, long amount) {
@@ -61,6 +65,12 @@ public final class Tally {
         warnings.add(warning);
     }
 
+    /** Something that the invariant allows although no correct store does it. It makes a pass unknown. */
+    public void tolerate(String anomaly) {
+        warn(anomaly);
+        doubts.add(Doubt.Kind.TOLERATED_ANOMALIES.ofPass(anomaly));
+    }
+
     /** Adds the tally of one key. */
     public void add(@Nullable Object key, Tally other) {
         String prefix = key == null ? "" : "key " + key + ": ";
@@ -69,10 +79,16 @@ public final class Tally {
         other.latencies.forEach((name, samples) -> samples.forEach(millis -> latencies(name, millis)));
         other.lists.forEach((name, list) -> texts(name, list.stream().map(text -> prefix + text)));
         other.warnings.forEach(warning -> warn(prefix + warning));
+        other.doubts.forEach(doubt -> doubts.add(doubt.kind().ofPass(prefix + doubt.text())));
     }
 
-    public CheckResult addedTo(CheckResult plain) {
+    public CheckResult addedTo(CheckResult plain, CheckOptions options) {
         CheckResult result = plain;
+        if (!doubts.isEmpty() && !options.ignoredDoubts().contains(doubts.get(0).kind())) {
+            result = result.withDoubt(doubts.get(0));
+            warnings.removeIf(warning -> plain.validity() == Validity.VALID
+                    && warning.equals(doubts.get(0).text()));
+        }
         for (Map.Entry<String, Long> count : counts.entrySet()) {
             result = result.withFigure(count.getKey() + "-count", count.getValue());
         }

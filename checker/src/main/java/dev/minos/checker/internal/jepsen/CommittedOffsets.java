@@ -45,13 +45,13 @@ final class CommittedOffsets {
             NavigableMap<Integer, Commit> rising = acknowledged.get(key);
             Map.Entry<Integer, Commit> due = rising == null ? null : rising.lowerEntry(history.invoked(op));
             if (due != null && offset < due.getValue().offset) {
-                findings.warn(
+                findings.tolerate(
                         "stale-committed-offset",
                         () -> "a committed offset went back: " + clause(op, key, listed == null ? "none" : listed)
                                 + ", after " + Proof.name(history, due.getValue().op) + " of offset "
                                 + due.getValue().offset + " was acknowledged");
             } else if (offset > attempted.getOrDefault(key, 0L)) {
-                findings.warn(
+                findings.tolerate(
                         "uncommitted-offset",
                         () -> clause(op, key, offset) + ", which is more than any client committed");
             }

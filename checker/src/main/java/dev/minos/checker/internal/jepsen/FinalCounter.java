@@ -90,7 +90,7 @@ public final class FinalCounter implements Invariant {
                             + " to decide " + Proof.name(history, undecided[0]));
         }
         return reads.length > 0
-                ? Result.valid("")
+                ? Result.valid()
                 : Result.unknown("no final read succeeded; end the test with a read after all adds");
     }
 

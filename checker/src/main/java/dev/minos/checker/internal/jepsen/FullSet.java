@@ -72,7 +72,7 @@ public final class FullSet implements Invariant {
         return stable.isEmpty()
                 ? Result.unknown(
                         "no element is stable: no last read contains one that was added; end the test with a read")
-                : Result.valid("");
+                : Result.valid();
     }
 
     private static void report(Tally tally, String name, List<Element> elements) {

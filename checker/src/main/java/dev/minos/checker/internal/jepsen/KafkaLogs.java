@@ -128,7 +128,7 @@ public final class KafkaLogs implements Invariant {
                 return Result.unknown("no poll returned " + Proof.count(untested, "acknowledged message")
                         + ", and no later poll is marked as a final poll, which would prove a loss");
             }
-            return acknowledged == 0 ? Result.unknown("no send was acknowledged") : Result.valid("");
+            return acknowledged == 0 ? Result.unknown("no send was acknowledged") : Result.valid();
         }
 
         private KeyLog log(String key) {

@@ -116,7 +116,7 @@ final class LogClient {
     private void start(String key, KeyLog log, long asked, Sighting first) {
         Sighting due = log.from(asked);
         if (due == null || due.offset() != first.offset()) {
-            findings.warn(
+            findings.tolerate(
                     "wrong-poll-start",
                     () -> Proof.name(history, first.op()) + " asked for " + LogFindings.key(key) + " from offset "
                             + asked + " and began with offset " + first.offset()

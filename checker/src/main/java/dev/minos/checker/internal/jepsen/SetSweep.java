@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,22 +100,23 @@ final class SetSweep {
 
     /** What no set should return, although {@code set-full} allows it. */
     void reportOddities(Tally tally) {
-        report(tally, "duplicated", duplicated, " more than once");
-        report(tally, "unexpected", unexpected, ", which no operation had tried to add");
+        report(tally, "duplicated", duplicated, " more than once", tally::warn);
+        report(tally, "unexpected", unexpected, ", which no operation had tried to add", tally::tolerate);
         elements.stream()
                 .filter(element -> element.onlyFailed && element.lastPresent != History.NONE)
                 .findFirst()
-                .ifPresent(element -> tally.warn(Proof.name(history, element.lastPresent) + " contains "
+                .ifPresent(element -> tally.tolerate(Proof.name(history, element.lastPresent) + " contains "
                         + Tally.text(element.value) + ", whose add failed; set-full accepts that. Record a timeout as"
                         + " :info, not as :fail"));
     }
 
-    private void report(Tally tally, String name, Map<@Nullable Object, Integer> found, String oddity) {
+    private void report(
+            Tally tally, String name, Map<@Nullable Object, Integer> found, String oddity, Consumer<String> to) {
         tally.count(name, found.size());
         tally.values(name, found.keySet().stream());
         found.entrySet().stream()
                 .min(Map.Entry.comparingByValue())
-                .ifPresent(first -> tally.warn(Proof.name(history, first.getValue()) + " contains "
+                .ifPresent(first -> to.accept(Proof.name(history, first.getValue()) + " contains "
                         + Tally.text(first.getKey()) + oddity + "; set-full accepts that"));
     }
 

@@ -166,7 +166,7 @@ public final class TotalQueue implements Invariant {
             Element failed =
                     first(element -> element.dequeued > 0 && element.failed > 0 && element.failed == element.attempted);
             if (failed != null) {
-                tally.warn(
+                tally.tolerate(
                         Tally.text(failed.value) + " was dequeued although its enqueue failed; total-queue counts it as"
                                 + " recovered. Record a timeout as :info, not as :fail");
             }
@@ -218,7 +218,7 @@ public final class TotalQueue implements Invariant {
                                 Proof.name(history, op) + " returned " + value + ", which no operation enqueued");
             }
             return lost == null
-                    ? Result.valid("")
+                    ? Result.valid()
                     : Result.unknown(Tally.text(lost.value) + " is missing, but " + Proof.name(history, crashed)
                             + " is indeterminate and may have removed it");
         }

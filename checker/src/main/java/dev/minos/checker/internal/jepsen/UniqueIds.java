@@ -57,8 +57,8 @@ public final class UniqueIds implements Invariant {
         Arrays.stream(operations)
                 .filter(op -> history.outcome(op) == Outcome.OK && history.result(op) == Values.NULL)
                 .findFirst()
-                .ifPresent(op -> tally.warn(Proof.name(history, op) + " returned nil, which counts as an id"));
-        return duplicates.isEmpty() ? Result.valid("") : explain(history, duplicates.get(0));
+                .ifPresent(op -> tally.tolerate(Proof.name(history, op) + " returned nil, which counts as an id"));
+        return duplicates.isEmpty() ? Result.valid() : explain(history, duplicates.get(0));
     }
 
     /** The earliest repetition first. */

@@ -4,7 +4,6 @@ import dev.minos.checker.Model;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -50,19 +49,19 @@ public final class ModelInput {
         }
     }
 
-    /** Warns if two names of the file reach the model as one. */
-    List<String> warnings() {
+    /** Says which two names of the file reach the model as one; null if none do. */
+    public @Nullable String mergedNames() {
         String[] written = new String[history.functions().size()];
         for (int op = 0; op < history.size() && !model.verbatim(); op++) {
             String name = history.recorded(op).f();
             String other = written[history.function(op)];
             if (other != null && !other.equals(name)) {
-                return List.of("the model " + model.name() + " gets both " + other + " and " + name + " as "
-                        + history.f(op) + "; if they differ, return true from verbatim()");
+                return "the model " + model.name() + " gets both " + other + " and " + name + " as " + history.f(op)
+                        + "; if they differ, return true from verbatim()";
             }
             written[history.function(op)] = name;
         }
-        return List.of();
+        return null;
     }
 
     private static Operation copy(Operation recorded, String f, @Nullable Object result, Operation ending) {

@@ -93,7 +93,7 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     }
 
     /** The values that the operation writes. */
-    static List<@Nullable Object> written(Operation operation) {
+    public static List<@Nullable Object> written(Operation operation) {
         List<@Nullable Object> values = new ArrayList<>();
         asked(operation).stream().filter(step -> !step.reads()).forEach(step -> values.add(step.value()));
         return values;

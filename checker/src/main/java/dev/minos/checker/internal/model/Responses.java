@@ -3,10 +3,21 @@ package dev.minos.checker.internal.model;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** How the built-in models read operations and their responses. */
 public final class Responses {
+    private static final Set<String> ACKNOWLEDGEMENTS = Set.of("", "ok", ":ok");
+
     private Responses() {}
+
+    /** Whether a result says no more than the outcome ok. */
+    public static boolean isAcknowledgement(@Nullable Object result) {
+        return Boolean.TRUE.equals(result)
+                || ACKNOWLEDGEMENTS.contains(String.valueOf(result).toLowerCase(Locale.ROOT));
+    }
 
     /** What a model says of an operation that it does not have. */
     static IllegalArgumentException unknown(Model<?> model, Operation operation, String known) {

@@ -54,9 +54,10 @@ public final class Columns {
 
     public long firstLineOutOfOrder;
 
-    /** Null unless the events were sorted by time. A selection of rows keeps neither this nor the sources. */
+    /** Null unless the events were sorted by time. */
     public @Nullable EqualTimes ties;
 
+    /** A selection of rows does not keep them. */
     public Sources sources = Sources.NONE;
 
     /** False if the order of the events means something only within each process. */
@@ -156,6 +157,7 @@ public final class Columns {
         c.events = from.events;
         c.hasLines = from.hasLines;
         c.hasRealTime = from.hasRealTime;
+        c.ties = from.ties;
         for (int i = 0; i < rows.length; i++) {
             int row = rows[i];
             c.invoked.set(i, from.invoked.get(row));

@@ -3,9 +3,9 @@ package dev.minos.history.internal.column;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Orders the events that have the same time, in a history that was sorted by time. One thread.
+ * Orders the events that have the same time, in a history that was sorted by time.
  *
  * <p>Each client's own order is known, and the order between clients is not. A history cannot hold exactly that. If
  * clients A and B each complete an operation and invoke the next, then every sequence that keeps both orders also puts
@@ -23,112 +23,206 @@ import java.util.stream.IntStream;
  */
 public final class EqualTimes {
     /** Keeps the order of whichever client comes first. A violation is then certain. */
-    public static final long ANY_CLIENT = Long.MIN_VALUE;
+    public static final int ANY_CLIENT = Integer.MIN_VALUE;
 
     /** Keeps the order of every client, and invents one between them. A pass is then certain. */
-    public static final long EVERY_CLIENT = Long.MAX_VALUE;
+    public static final int EVERY_CLIENT = Integer.MAX_VALUE;
 
     private final int[] instants;
+    private final int[] clients;
     private final int[] sequence;
+    private final Set<Integer> dropped = new LinkedHashSet<>();
 
-    /** @param dropped the clients whose order the history lacks somewhere */
-    public record Order(History history, Set<Long> dropped) {}
+    private record Event(int position, boolean completes, boolean isDefinite, int key, int client) {}
 
-    private record Event(int row, boolean completes, int position, int key, long client) {}
-
-    /** Both are by position: the rank of the event's time, and where it stood before it was sorted. */
-    public EqualTimes(int[] instants, int[] sequence) {
+    /** All are by position: the rank of the event's time, its client, and its rank among that client's events at that time. */
+    public EqualTimes(int[] instants, int[] clients, int[] sequence) {
         this.instants = instants;
+        this.clients = clients;
         this.sequence = sequence;
     }
 
-    /** @param favorite the client whose order is kept wherever several compete */
-    public Order order(HistoryDraft draft, boolean perKey, long favorite) {
-        Columns columns = draft.columns.copy();
-        Set<Long> dropped = new LinkedHashSet<>();
-        List<Event> events = events(draft.columns, perKey);
-        int from = 0;
-        for (int to = 1; to <= events.size(); to++) {
-            if (to == events.size() || instant(events.get(to)) != instant(events.get(from))) {
-                List<Event> tied = events.subList(from, to);
-                List<Event> ordered = tied.size() == 1 ? tied : order(tied, columns, favorite, dropped);
-                for (int i = 0; i < tied.size(); i++) {
-                    move(ordered.get(i), tied.get(i).position(), columns);
-                }
-                from = to;
-            }
-        }
-        int[] byInvocation = IntStream.range(0, columns.size)
-                .boxed()
-                .sorted(Comparator.comparingInt(columns.invoked::get))
-                .mapToInt(Integer::intValue)
-                .toArray();
-        return new Order(History.of(draft, Columns.of(columns, byInvocation)), dropped);
+    /** The clients whose order the history lacks somewhere. */
+    public Set<Integer> dropped() {
+        return dropped;
     }
 
-    /** A client is a file that is in the order of time, and elsewhere a process. */
-    private List<Event> events(Columns columns, boolean perKey) {
-        boolean hasKeys = perKey && IntStream.range(0, columns.size).allMatch(r -> columns.key.get(r) != History.NONE);
-        List<Event> events = new ArrayList<>();
+    /** Compares two events of one time by their clients, and then by that client's own order. */
+    private int compare(int one, int other) {
+        return clients[one] != clients[other]
+                ? Integer.compare(clients[one], clients[other])
+                : Integer.compare(sequence[one], sequence[other]);
+    }
+
+    /**
+     * For each of some operations, the latest among them that its client completed just before, at the time of its
+     * invocation. Operations are given by the positions of their events, and a completion may be {@link History#NEVER}.
+     */
+    public int[][] predecessors(int[] invoked, int[] completed) {
+        long[] events = new long[2 * invoked.length];
+        int[][] predecessors = new int[invoked.length][];
+        Arrays.fill(predecessors, new int[0]);
+        for (int op = 0; op < invoked.length; op++) {
+            events[2 * op] = (long) invoked[op] << 32 | 2L * op;
+            events[2 * op + 1] = (long) completed[op] << 32 | (2L * op + 1);
+        }
+        Arrays.sort(events);
+        for (int start = 0, end = 0; start < events.length && position(events[start]) != History.NEVER; start = end) {
+            int instant = instants[position(events[start])];
+            while (end < events.length
+                    && position(events[end]) != History.NEVER
+                    && instants[position(events[end])] == instant) {
+                end++;
+            }
+            if (end - start > 1) {
+                link(events, start, end, predecessors);
+            }
+        }
+        return predecessors;
+    }
+
+    private void link(long[] events, int start, int end, int[][] predecessors) {
+        List<Long> tied = new ArrayList<>();
+        for (int at = start; at < end; at++) {
+            tied.add(events[at]);
+        }
+        tied.sort((one, other) -> compare(position(one), position(other)));
+        int[] latest = {};
+        int client = 0;
+        for (long event : tied) {
+            latest = clients[position(event)] == client ? latest : new int[0];
+            client = clients[position(event)];
+            int op = (int) event / 2;
+            if (event % 2 == 0) {
+                predecessors[op] = latest;
+            } else {
+                // An operation that followed all the latest ones stands for them.
+                latest =
+                        Arrays.equals(latest, predecessors[op]) ? new int[1] : Arrays.copyOf(latest, latest.length + 1);
+                latest[latest.length - 1] = op;
+            }
+        }
+    }
+
+    private static int position(long event) {
+        return (int) (event >>> 32);
+    }
+
+    /** Makes all events of a joined file one client, if that file is in the order of time. */
+    public void takeFilesAsClients(Columns columns) {
         for (int row = 0; row < columns.size; row++) {
             int invoked = columns.invoked.get(row);
             long file = columns.sources.sortedFile((long) invoked + columns.invokedLineShift.get(row));
-            long client = file < 0 ? columns.process.get(row) : -1 - file;
-            int key = hasKeys ? columns.key.get(row) : History.NONE;
-            events.add(new Event(row, false, invoked, key, client));
-            if (columns.ended.get(row) != History.NEVER) {
-                events.add(new Event(row, true, columns.ended.get(row), key, client));
+            if (file >= 0) {
+                clients[invoked] = (int) (-1 - file);
+                clients[columns.ended.get(row) == History.NEVER ? invoked : columns.ended.get(row)] = clients[invoked];
             }
         }
-        events.sort(Comparator.comparingInt(Event::position));
+    }
+
+    /**
+     * Returns the same operations with their equal times in order.
+     *
+     * @param favorite the client whose order is kept wherever several compete
+     */
+    public Columns order(Columns from, boolean perKey, int favorite) {
+        boolean hasKeys = perKey && IntStream.range(0, from.size).allMatch(row -> from.key.get(row) != History.NONE);
+        int[] rows = new int[instants.length];
+        Arrays.fill(rows, -1);
+        for (int row = 0; row < from.size; row++) {
+            rows[from.invoked.get(row)] = row;
+            rows[from.ended.get(row) == History.NEVER ? from.invoked.get(row) : from.ended.get(row)] = row;
+        }
+        EqualTimes next = new EqualTimes(instants, clients.clone(), sequence.clone());
+        int[] origins = IntStream.range(0, rows.length).toArray();
+        boolean hasChains = false;
+        for (int start = 0, end = 1; end <= rows.length; end++) {
+            if (end < rows.length && instants[end] == instants[start]) {
+                continue;
+            }
+            List<Event> tied = end - start == 1 ? List.of() : events(from, rows, start, end, hasKeys);
+            List<Event> ordered = tied.isEmpty() ? tied : order(tied, favorite, next.dropped);
+            for (int i = 0; i < ordered.size(); i++) {
+                origins[tied.get(i).position()] = ordered.get(i).position();
+                hasChains = true;
+            }
+            start = end;
+        }
+        return hasChains ? moved(from, rows, origins, next) : from;
+    }
+
+    private List<Event> events(Columns from, int[] rows, int start, int end, boolean hasKeys) {
+        List<Event> events = new ArrayList<>();
+        for (int at = start; at < end; at++) {
+            int row = rows[at];
+            if (row >= 0) {
+                boolean isDefinite = from.outcome.get(row) != Outcome.INFO.ordinal();
+                int key = hasKeys ? from.key.get(row) : History.NONE;
+                events.add(new Event(at, from.invoked.get(row) != at, isDefinite, key, clients[at]));
+            }
+        }
         return events;
     }
 
-    private List<Event> order(List<Event> tied, Columns columns, long favorite, Set<Long> dropped) {
+    /** Empty if no client completes an operation and invokes another. */
+    private List<Event> order(List<Event> tied, int favorite, Set<Integer> lost) {
         List<Event> events = new ArrayList<>(tied);
-        events.sort(Comparator.comparingInt(event -> sequence[event.position()]));
-        if (favorite == EVERY_CLIENT) {
-            events.sort(Comparator.comparingLong(Event::client));
-        }
-        Set<List<Long>> completed = new HashSet<>();
-        Set<List<Long>> continued = new HashSet<>();
-        Map<Integer, Long> kept = new HashMap<>();
+        events.sort((a, b) -> a.key() != b.key() ? a.key() - b.key() : compare(a.position(), b.position()));
+        Map<Integer, List<Integer>> chainsByKey = new HashMap<>();
+        Event completed = null;
         for (Event event : events) {
-            if (event.completes() && columns.outcome.get(event.row()) != Outcome.INFO.ordinal()) {
-                completed.add(chain(event));
-            } else if (!event.completes() && completed.contains(chain(event))) {
-                continued.add(chain(event));
-                kept.merge(event.key(), event.client(), (first, next) -> next == favorite ? next : first);
+            if (event.completes()) {
+                completed = event.isDefinite() ? event : completed;
+            } else if (completed != null && completed.key() == event.key() && completed.client() == event.client()) {
+                chainsByKey
+                        .computeIfAbsent(event.key(), key -> new ArrayList<>())
+                        .add(event.client());
             }
         }
-        if (favorite != EVERY_CLIENT) {
-            for (Event event : events) {
-                if (kept.getOrDefault(event.key(), ANY_CLIENT) != event.client() && continued.remove(chain(event))) {
-                    dropped.add(event.client());
-                }
-            }
+        if (chainsByKey.isEmpty()) {
+            return List.of();
         }
-        events.sort(
-                Comparator.comparingInt(event -> continued.contains(chain(event)) ? 0 : event.completes() ? 1 : -1));
+        for (List<Integer> chains : favorite == EVERY_CLIENT ? List.<List<Integer>>of() : chainsByKey.values()) {
+            int kept = chains.contains(favorite) ? favorite : chains.get(0);
+            chains.stream().filter(client -> client != kept).forEach(lost::add);
+            chains.removeIf(client -> client != kept);
+        }
+        events.sort(Comparator.comparingInt(event -> {
+            boolean isKept = chainsByKey.getOrDefault(event.key(), List.of()).contains(event.client());
+            return isKept ? 0 : event.completes() ? 1 : -1;
+        }));
         return events;
     }
 
-    private static List<Long> chain(Event event) {
-        return List.of((long) event.key(), event.client());
+    /** Each event keeps its line and its index. {@code origins} has the former position of the event at each position. */
+    private Columns moved(Columns from, int[] rows, int[] origins, EqualTimes next) {
+        int[] positions = new int[origins.length];
+        int[] byInvocation = new int[from.size];
+        for (int at = 0, invoked = 0; at < origins.length; at++) {
+            int origin = origins[at];
+            positions[origin] = at;
+            next.clients[at] = clients[origin];
+            next.sequence[at] = sequence[origin];
+            if (rows[origin] >= 0 && from.invoked.get(rows[origin]) == origin) {
+                byInvocation[invoked++] = rows[origin];
+            }
+        }
+        Columns to = Columns.of(from, byInvocation);
+        for (int row = 0; row < to.size; row++) {
+            move(row, to.invoked, positions, to.invokedLineShift, to.invokedIndexShift);
+            if (to.ended.get(row) != History.NEVER) {
+                move(row, to.ended, positions, to.endedLineShift);
+            }
+        }
+        to.ties = next;
+        return to;
     }
 
-    private int instant(Event event) {
-        return instants[event.position()];
-    }
-
-    /** The event keeps its line and its index. */
-    private static void move(Event event, int position, Columns columns) {
-        int row = event.row();
-        (event.completes() ? columns.ended : columns.invoked).set(row, position);
-        for (IntColumn shift : event.completes()
-                ? List.of(columns.endedLineShift)
-                : List.of(columns.invokedLineShift, columns.invokedIndexShift)) {
-            shift.set(row, shift.get(row) + event.position() - position);
+    private static void move(int row, IntColumn event, int[] positions, IntColumn... shifts) {
+        int former = event.get(row);
+        event.set(row, positions[former]);
+        for (IntColumn shift : shifts) {
+            shift.set(row, shift.get(row) + former - positions[former]);
         }
     }
 }

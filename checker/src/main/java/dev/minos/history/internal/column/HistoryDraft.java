@@ -1,6 +1,7 @@
 package dev.minos.history.internal.column;
 
 import dev.minos.history.Event;
+import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
@@ -33,10 +34,15 @@ public final class HistoryDraft {
         /** The outputs are in a column "result", which may as well say whether an operation succeeded. */
         RESULT_COLUMN,
         /** A read without a result found nothing, whatever its value: {@code --field} or a {@code [key nil]} says so. */
-        EMPTY_READS
+        EMPTY_READS,
+        /** The rows name no process, so each is a process of its own. */
+        NO_PROCESSES
     }
 
     public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+
+    /** Of the file that it is read from. */
+    public Format format = Format.JSONL;
 
     public final Columns columns = new Columns();
     public final ValueTable values = new ValueTable();

@@ -25,7 +25,7 @@ public record Sources(NavigableMap<Long, String> files, Set<Long> sorted, List<T
     }
 
     /** A torn last line. It {@code hidesUpdate} if it may stand for one that the history lacks. */
-    public record Tear(long line, String warning, boolean hidesUpdate) {}
+    public record Tear(long line, String description, boolean hidesUpdate) {}
 
     public boolean isJoined() {
         return !files.isEmpty();

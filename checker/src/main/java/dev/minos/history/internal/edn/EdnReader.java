@@ -124,7 +124,7 @@ public final class EdnReader {
             case '(' -> many(')', depth);
             case '[' -> many(']', depth);
             case '{' -> map(depth);
-            case '"' -> string();
+            case '"' -> string(false);
             case '\\' -> character();
             case '#' -> dispatch(depth);
             case ')', ']', '}' -> throw new IllegalArgumentException("unexpected " + (char) first);
@@ -186,7 +186,7 @@ public final class EdnReader {
                 tagged(depth);
                 return NOTHING;
             case '"':
-                return new EdnText("#" + Edn.print(string()));
+                return new EdnText("#\"" + string(true) + '"');
             case '#':
                 read();
                 return new EdnText("##" + bare());
@@ -216,7 +216,8 @@ public final class EdnReader {
         return form;
     }
 
-    private String string() throws IOException {
+    /** Clojure prints a regular expression with its backslashes as they are. */
+    private String string(boolean isPattern) throws IOException {
         read();
         StringBuilder text = new StringBuilder();
         while (true) {
@@ -227,7 +228,11 @@ public final class EdnReader {
             if (c == '"') {
                 return text.toString();
             }
-            text.append(c == '\\' ? escaped() : (char) c);
+            if (c == '\\' && isPattern) {
+                text.append('\\').append((char) read());
+            } else {
+                text.append(c == '\\' ? escaped() : (char) c);
+            }
         }
     }
 

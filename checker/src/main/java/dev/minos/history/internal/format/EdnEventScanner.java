@@ -70,7 +70,7 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
             case "process" -> {
                 long process = edn.whole();
                 raw.process = process == EdnScanner.NO_NUMBER ? edn.form() : (Object) process;
-                yield raw.process != EdnScanner.UNUSUAL;
+                yield raw.process != EdnScanner.UNUSUAL && !(raw.process instanceof String);
             }
             case "type" -> {
                 raw.type = edn.name();

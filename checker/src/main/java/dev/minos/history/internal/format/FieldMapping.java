@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class FieldMapping implements CsvTable.Mapping {
     private final Keys keys;
     private final List<RuleMatcher> matchers = new ArrayList<>();
     private final OutcomeRules outcomes;
-    private final List<String> doubts = new ArrayList<>();
+    private final List<String> unexplained = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
     /** The fields that lost their content, each with the meaning whose field was null. */
     private final Map<String, String> erased = new TreeMap<>();
@@ -80,9 +81,9 @@ public final class FieldMapping implements CsvTable.Mapping {
         linesBefore = line;
     }
 
-    /** The notes of {@link #finish} that are reasons to distrust a pass. */
-    List<String> doubts() {
-        return doubts;
+    /** What the rules leave open, so that they cannot support a pass. {@link #finish} finds it. */
+    List<String> unexplained() {
+        return unexplained;
     }
 
     /** Whether the records stay as they are, so that a reader may take its fast path. */
@@ -247,9 +248,6 @@ public final class FieldMapping implements CsvTable.Mapping {
     /** An unknown word gets a stand-in, so that the reader goes on until {@link #finish} can list all such words. */
     private String outcome(Completion completion) {
         String outcome = outcomes.decide(completion);
-        if ("ok".equals(outcome) && completion.f().equals(Operation.DELETE)) {
-            matchers.forEach(RuleMatcher::countDelete);
-        }
         if (outcome != null) {
             return outcome;
         }
@@ -270,7 +268,15 @@ public final class FieldMapping implements CsvTable.Mapping {
         if (says(matched, outcome) || !outcome.equals(OutcomeRules.own(completion))) {
             row.put(completion.statedField(), outcome.equals("absent") ? "ok" : outcome);
         }
-        if (outcome.equals("absent")) {
+        Boolean found = foundByDelete(f, outcome);
+        if (found != null) {
+            IndependentValue pair = pair(row, header);
+            if (header.has(Column.RESULT)) {
+                row.put(header.name(Column.RESULT), found);
+            } else {
+                row.put(value, pair == null ? found : Arrays.asList(pair.key(), found));
+            }
+        } else if (outcome.equals("absent")) {
             if (has("output") && header.has(Column.RESULT)) {
                 hasEmptyReads = true;
             } else {
@@ -281,6 +287,16 @@ public final class FieldMapping implements CsvTable.Mapping {
         } else if (says(matched, "info")) {
             row.replace(header.name(Column.END), null);
         }
+    }
+
+    /** What the latest record, if it is a delete, says about whether its key existed. That becomes its result. */
+    private @Nullable Boolean foundByDelete(String f, String outcome) {
+        if (!f.equals(Operation.DELETE)) {
+            return null;
+        } else if (outcome.equals("absent")) {
+            return false;
+        }
+        return outcome.equals("ok") && matchers.stream().anyMatch(RuleMatcher::deniesAbsence) ? Boolean.TRUE : null;
     }
 
     private static boolean says(List<RuleMatcher> matched, String meaning) {
@@ -343,6 +359,10 @@ public final class FieldMapping implements CsvTable.Mapping {
         // An event that nothing marks as a completion is left for the reader to refuse.
         if (!isInType || !FieldRule.text(event.get("type")).isEmpty() || says(matched, outcome)) {
             complete(event, outcome);
+            Boolean found = foundByDelete(f, outcome);
+            if (found != null) {
+                event.put("value", found);
+            }
         }
     }
 
@@ -366,9 +386,11 @@ public final class FieldMapping implements CsvTable.Mapping {
         if (hasEmptyReads) {
             to.traits.add(Trait.EMPTY_READS);
         }
+        // A rule that found nothing may be misspelled, but that matters only if the file has something left to mean.
+        Consumer<String> unused = to.columns.hasIgnoredFields ? unexplained::add : to::note;
         for (RuleMatcher matcher : matchers) {
             if (seen.contains(matcher.rule.field())) {
-                matcher.report(to::note, doubts::add);
+                matcher.report(to::note, unused, unexplained::add);
             }
         }
         boolean hasKeys = has("key")
@@ -379,14 +401,14 @@ public final class FieldMapping implements CsvTable.Mapping {
                 if (rule.renames() ? rule.meaning().equals("key") && !hasKeys : rule.holds(null)) {
                     throw new BadInput(1, missing);
                 }
-                doubts.add(missing);
+                unused.accept(missing);
             }
         }
         for (String name : erased.keySet()) {
             to.note('"' + name + "\" is ignored where the field that --field names in its place is null");
         }
-        outcomes.report(doubts::add);
-        doubts.forEach(to::note);
+        outcomes.report(to::note, unexplained::add);
+        unexplained.forEach(to::note);
         if (!processes.isEmpty()) {
             to.note("named processes are numbered from " + FIRST_NAMED_PROCESS + ": "
                     + BadInput.brief(String.join(", ", processes.keySet())));

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
@@ -33,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param joined all files of a joined history, from {@code file} on; empty if it is not joined
  */
 public record HistoryFile(Path file, ReadOptions options, List<String> fields, List<Path> joined) {
+    /** Why a file is refused for a model of the user's own. */
+    public static final String FALSE_RESULT = "\"result\" is false, which may be an output or a failure";
+
     public HistoryFile(Path file, ReadOptions options, List<String> fields) {
         this(file, options, fields, List.of());
     }
@@ -40,33 +42,21 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     /**
      * @param source the file with the rules that were applied, including a guessed one
      * @param shadowed the standard fields whose content a rule replaced with null
-     * @param doubts the notes of the history that are reasons to distrust a pass
      * @param hasIgnoredFields whether the file has fields whose meaning the reader may have missed
      * @param firstLineOutOfOrder the first line whose time contradicts the order of the lines; 0 if none does
-     * @param draft what the history was made from, with the files of its lines and its equal times
+     * @param unexplained what the rules leave open
+     * @param hasProcesses false if the file names no process
      */
     public record Report(
             History history,
             HistoryFile source,
+            Format format,
             List<String> shadowed,
-            List<String> doubts,
             boolean hasIgnoredFields,
             long firstLineOutOfOrder,
-            HistoryDraft draft) {
-        public Sources sources() {
-            return draft.columns.sources;
-        }
-
-        /** Whether the events were sorted by time. */
-        public boolean isSorted() {
-            return draft.columns.ties != null;
-        }
-
-        /** A sorted history with another order of its equal times. */
-        public EqualTimes.Order order(boolean perKey, long favorite) {
-            return Objects.requireNonNull(draft.columns.ties).order(draft, perKey, favorite);
-        }
-    }
+            List<String> unexplained,
+            boolean hasProcesses,
+            Sources sources) {}
 
     /** The names under which the built-in models get the functions. */
     public enum Naming {
@@ -102,15 +92,15 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         notes.forEach(draft::note);
         var read = draft.columns;
         return new Report(
-                read.ties == null
-                        ? History.of(draft)
-                        : read.ties.order(draft, false, EqualTimes.ANY_CLIENT).history(),
+                History.of(draft).withOrderOf(EqualTimes.ANY_CLIENT, false),
                 this,
+                draft.format,
                 mapping.shadowed(),
-                mapping.doubts(),
                 read.hasIgnoredFields,
                 read.firstLineOutOfOrder,
-                draft);
+                mapping.unexplained(),
+                !draft.traits.contains(Trait.NO_PROCESSES),
+                read.sources);
     }
 
     /** Adds the meaning that the built-in models give to what the reader recorded; throws a {@link BadInput} if it has none. */
@@ -127,14 +117,28 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
             draft.refuseMisfit();
             draft.columns.hasIgnoredFields |= draft.traits.contains(Trait.RESULT_COLUMN);
         } else if (draft.traits.contains(Trait.RESULT_COLUMN)) {
-            draft.note("the column \"result\" is read as outputs; if it says whether an operation succeeded, use"
-                    + " --field outcome=result");
+            refuseFalseResult(draft);
+        }
+    }
+
+    /** A model of the user's own would take an operation as done although "result" may say that it failed. */
+    private static void refuseFalseResult(HistoryDraft draft) {
+        History history = History.of(draft);
+        for (int op = 0; op < history.size(); op++) {
+            if ("false".equalsIgnoreCase(String.valueOf(history.recorded(op).result()))) {
+                throw new BadInput(history.invokedLine(op), FALSE_RESULT);
+            }
         }
     }
 
     /** A file in no known format gets the one in which rules for its fields would read it. */
     public Format format() throws IOException {
         return options.format() == null ? detect(file).closestFormat() : options.format();
+    }
+
+    /** Jepsen's tests add fields and fail reads freely, but in these formats both may mean anything. */
+    public static boolean isHomeMade(Format format) {
+        return format == Format.JSONL || format == Format.JSON || format == Format.CSV;
     }
 
     /** Whether {@code --field} applies to the format. */
@@ -231,6 +235,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
                             CsvTable.read(in, mapping.isIdentity() ? null : mapping), RowHistory.Cells.CSV, reading);
                 case PLUME -> new PlumeReader(in, blocks).read();
             };
+            draft.format = format;
             if (format == Format.PORCUPINE_KV
                     || format == Format.JEPSEN_EDN
                     || format == Format.JEPSEN_TXT

@@ -123,7 +123,10 @@ public final class JepsenEvents {
         /** Unknown fields are the test's own, and so are optional ones with an unexpected type. */
         void put(String field, @Nullable Object content) {
             switch (field.startsWith(FENCE) ? "token" : field) {
-                case "process" -> process = content;
+                case "process" ->
+                    process = content instanceof String text && text.matches("\\d{1,9}")
+                            ? (Object) Long.valueOf(text)
+                            : content;
                 case "type" -> type = content;
                 case "f" -> f = content;
                 case "value" -> value = content;
@@ -283,9 +286,9 @@ public final class JepsenEvents {
         }
         String type = written.toLowerCase(Locale.ROOT);
         if (!isType(type)) {
-            throw new IllegalArgumentException(
-                    "expected " + term("type") + " to be " + term("invoke") + ", " + term("ok") + ", " + term("fail")
-                            + " or " + term("info") + (raw.type == null ? "" : ", not " + brief(raw.type)));
+            throw new IllegalArgumentException("expected " + term("type") + " to be " + term("invoke") + ", "
+                    + term("ok") + ", " + term("fail") + " or " + term("info")
+                    + (raw.type == null ? "; if this is no operation, remove it" : ", not " + brief(raw.type)));
         }
         return type;
     }

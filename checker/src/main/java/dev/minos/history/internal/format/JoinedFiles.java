@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * only when all rows are interpreted, so the files are then read again.
  */
 final class JoinedFiles {
+    private static final String LEFT_OUT = "is torn (it has no line end) and is left out";
     private static final String REMOVE = "; remove such lines, or the file";
 
     private final HistoryFile source;
@@ -100,7 +101,11 @@ final class JoinedFiles {
                 break;
             }
         }
-        return telling.format() == Format.JSONL ? Format.JSON : telling.format();
+        return switch (telling.format()) {
+            case JSONL -> Format.JSON;
+            case PORCUPINE_KV -> Format.JEPSEN_EDN;
+            default -> telling.format();
+        };
     }
 
     private static String sample(HistoryFile part) throws IOException {
@@ -169,9 +174,9 @@ final class JoinedFiles {
                 }
             }
             if (last != null) {
-                tear(last.number(), "is left out: " + last.problem(), true);
+                tear(last.number(), LEFT_OUT + ": " + last.problem(), true);
             } else if (rows.cutLine() > 0) {
-                tear(rows.cutLine(), "has fewer cells than the header", true);
+                tear(rows.cutLine(), CsvTable.CUT, true);
             }
         }
 
@@ -187,7 +192,7 @@ final class JoinedFiles {
                 if (last == null || !last.isOnlyLossAfter(lines - before)) {
                     throw refusal;
                 }
-                tear(last.number(), "is left out", !last.isCompletion());
+                tear(last.number(), LEFT_OUT, !last.isCompletion());
             }
         }
 
@@ -238,8 +243,9 @@ final class JoinedFiles {
 
         private void tear(long line, String effect, boolean hidesUpdate) {
             lines = before + line;
-            String warning = part.file() + ":" + line + " is torn (it has no line end) and " + effect;
-            sources.tears().add(new Sources.Tear(lines, warning, hidesUpdate));
+            String description = part.file() + ":" + line + " " + effect;
+            sources.tears().add(new Sources.Tear(lines, description, hidesUpdate));
+            notes.add(description);
         }
     }
 
@@ -260,7 +266,11 @@ final class JoinedFiles {
             draft.keys.markAsEdn();
         }
         mapping.finish(draft);
+        draft.format = format;
         draft.columns.sources = sources;
+        if (table == null && draft.columns.ties != null) {
+            draft.columns.ties.takeFilesAsClients(draft.columns);
+        }
         draft.note("joined by their times, which must come from one clock: "
                 + String.join(", ", sources.files().values()));
         notes.forEach(draft::note);

@@ -39,7 +39,6 @@ public final class OutcomeRules {
     private final WordCounts unknownWords = new WordCounts();
     private @Nullable Completion firstUnknown;
     private int notOk;
-    private int deletesOfNothing;
 
     OutcomeRules(List<FieldRule> rules) {
         this.rules = rules;
@@ -71,21 +70,12 @@ public final class OutcomeRules {
         String own = own(completion);
         for (String outcome : FieldRule.OUTCOMES) {
             for (RuleMatcher matcher : completion.matched()) {
-                if (matcher.rule.meaning().equals(outcome) && applies(matcher.rule, completion, own)) {
-                    if (outcome.equals("info")
-                            && own != null
-                            && !own.equals("info")
-                            && completion.errorField() == null) {
-                        matcher.countWeakened();
-                    }
+                if (matcher.rule.meaning().equals(outcome) && applies(matcher, completion, own)) {
                     return outcome;
                 }
             }
         }
-        if (own == null && isDeleteOfNothing(completion)) {
-            deletesOfNothing++;
-            return "fail";
-        } else if (own == null) {
+        if (own == null) {
             unknownWords.add(completion.stated(), " for " + BadInput.brief(completion.f()));
             firstUnknown = Objects.requireNonNullElse(firstUnknown, completion);
         } else if (needsOk && own.equals("ok") && completion.stated().isEmpty()) {
@@ -101,14 +91,8 @@ public final class OutcomeRules {
         return own;
     }
 
-    private static boolean isDeleteOfNothing(Completion completion) {
-        return completion.f().equals(Operation.DELETE)
-                && completion.matched().stream()
-                        .anyMatch(matcher -> matcher.rule.meaning().equals("absent")
-                                && completion.stated().equals(matcher.rule.content()));
-    }
-
-    private static boolean applies(FieldRule rule, Completion completion, @Nullable String own) {
+    private static boolean applies(RuleMatcher matcher, Completion completion, @Nullable String own) {
+        FieldRule rule = matcher.rule;
         // A timeout also leaves "found" false, so a false flag does not override a failure that another field reports.
         String reporting = completion.errorField();
         if (reporting == null && own != null && !own.equals("ok")) {
@@ -117,14 +101,17 @@ public final class OutcomeRules {
         boolean isOverruled =
                 reporting != null && rule.holds(null) && !rule.field().equals(reporting);
         return switch (rule.meaning()) {
-            case "absent" -> Functions.QUERIES.contains(completion.f()) && !isOverruled;
+            case "absent" ->
+                (Functions.QUERIES.contains(completion.f())
+                                || (completion.f().equals(Operation.DELETE) && matcher.hasContent()))
+                        && !isOverruled;
             case Operation.MISMATCH -> completion.f().equals(Operation.CAS) && !isOverruled;
             default -> true;
         };
     }
 
     /** Refuses unknown words, because only the user knows what they mean. */
-    void report(Consumer<String> doubts) {
+    void report(Consumer<String> notes, Consumer<String> doubts) {
         Completion first = firstUnknown;
         if (first != null) {
             String field = rules.stream()
@@ -139,11 +126,10 @@ public final class OutcomeRules {
                             + ":WORD, where " + MEANINGS);
         }
         if (notOk > 0) {
-            doubts.accept("operations to which --field gives no outcome are indeterminate: " + notOk);
-        }
-        if (deletesOfNothing > 0) {
-            doubts.accept("deletes that found no key have no effect, and whether the key was absent is not checked: "
-                    + deletesOfNothing);
+            // A flag has no third state, but a field of words may have another word for success.
+            boolean isFlag = rules.stream().anyMatch(rule -> rule.meaning().equals("ok") && rule.isFlag());
+            (isFlag ? notes : doubts)
+                    .accept("operations to which --field gives no outcome are indeterminate: " + notOk);
         }
     }
 }

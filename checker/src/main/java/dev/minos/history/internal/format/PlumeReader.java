@@ -65,7 +65,7 @@ public final class PlumeReader {
             }
         }
         to.columns.hasRealTime = false;
-        to.note("the file records no invocations or times, so session order stands in for real time; keys begin as 0;"
+        to.note("the file records no invocations or times, so only session order is checked; keys begin as 0;"
                 + " timelines show no order between sessions");
         dropInitialization();
         addAbortedWrites();

@@ -1,24 +1,31 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
+import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.convention.IndependentValue;
+import dev.minos.history.internal.rows.ClientOrder;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.CsvTable;
 import dev.minos.history.internal.rows.ProcessNumbers;
 import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.rows.Table;
 import dev.minos.history.internal.rows.Timeline;
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns operations with start and end times into a history of events. One thread, one file.
  *
- * <p>Unlike in a file of events, a process may go on after an indeterminate operation, and its operations may overlap (they
- * do whenever one starts at the time at which the last ended). So the builder sees each operation on a lane that is free,
- * and the process is filled in afterwards.
+ * <p>Unlike in a file of events, a process may go on after an indeterminate operation, and its operations may overlap. So the
+ * builder sees each operation on a lane that is free, and the process is filled in afterwards.
  */
 public final class RowHistory {
     /** These always take an argument, so their only value is no result. */
@@ -45,6 +51,7 @@ public final class RowHistory {
 
     private final Map<@Nullable String, Name> names = new HashMap<>();
     private final HistoryDraft to = new HistoryDraft();
+    private final Table table;
     private final List<Row> rows;
     private final Cells cells;
     private final ReadOptions.Keys keys;
@@ -67,10 +74,20 @@ public final class RowHistory {
     /** The unknown functions whose value was also taken as their result. */
     private final WordCounts ambiguous = new WordCounts();
 
+    /** By position, the rank of the event's time; and by row, the number of its operation. */
+    private final int[] instants;
+
+    private final int[] operations;
+    private final Set<@Nullable String> tiedProcesses = new HashSet<>();
+    private int latestEvent = -1;
+    /** Whether two events of one process have the same time. */
+    private boolean hasEqualTimes;
+
     private int lanes;
     private int skipped;
 
     private RowHistory(Table table, Cells cells, ReadOptions reading) {
+        this.table = table;
         this.cells = cells;
         keys = reading.keys();
         rows = table.rows();
@@ -83,6 +100,9 @@ public final class RowHistory {
         output = OutcomeWords.areOutputs(rows) ? Column.OUTCOME : Column.RESULT;
         hasOutputs = rows.stream().anyMatch(row -> row.header().has(output));
         laneOfRow = new int[rows.size()];
+        instants = new int[2 * rows.size()];
+        operations = new int[rows.size()];
+        Arrays.fill(operations, -1);
         boolean hasOnlyRegisters = keys == ReadOptions.Keys.INDEPENDENT
                 && ofClients().allMatch(row -> Functions.ON_ONE_KEY.contains(f(row)));
         outputsRepeatKeys = ofClients().allMatch(row -> isKeyInValue(row) && !writesItsKey(row))
@@ -139,6 +159,17 @@ public final class RowHistory {
         IntStream.range(0, rows.size())
                 .filter(r -> !timeline.hasEnd(r) && mayHaveFailed(rows.get(r)))
                 .forEach(r -> add(2 * r + 1));
+        if (hasEqualTimes) {
+            to.columns.ties = ClientOrder.of(table, to.columns, Arrays.copyOf(instants, to.events()), operations);
+        }
+        if (rows.stream().allMatch(row -> row.get(Column.PROCESS) == null)) {
+            to.traits.add(Trait.NO_PROCESSES);
+        }
+        if (table.cutLine() > 0) {
+            String tear = "line " + table.cutLine() + " " + CsvTable.CUT;
+            to.columns.sources =
+                    new Sources(new TreeMap<>(), Set.of(), List.of(new Sources.Tear(table.cutLine(), tear, true)));
+        }
         long unstated = rows.stream()
                 .filter(row -> row.text(Column.OUTCOME) == null && row.error() != null)
                 .count();
@@ -164,6 +195,7 @@ public final class RowHistory {
             skipped += event % 2 == 0 && Functions.isKnown(row.word(Column.F)) ? 1 : 0;
             return;
         }
+        rank(event);
         try {
             to.line(row.line());
             to.at(timeline.nanos(event));
@@ -177,7 +209,26 @@ public final class RowHistory {
         }
     }
 
+    private void rank(int event) {
+        int position = to.events();
+        if (event % 2 == 1 && !timeline.hasEnd(event / 2)) {
+            instants[position] = History.NEVER;
+            return;
+        }
+        boolean isTied = latestEvent >= 0 && timeline.coincide(event, latestEvent);
+        if (isTied && !hasEqualTimes) {
+            if (instants[position - 1] == position - 1) {
+                tiedProcesses.clear();
+                tiedProcesses.add(rows.get(latestEvent / 2).text(Column.PROCESS));
+            }
+            hasEqualTimes = !tiedProcesses.add(rows.get(event / 2).text(Column.PROCESS));
+        }
+        instants[position] = isTied ? instants[position - 1] : position;
+        latestEvent = event;
+    }
+
     private void invoke(int r, Row row) {
+        operations[r] = to.size();
         int lane = freeLanes.isEmpty() ? lanes++ : freeLanes.pop();
         laneOfRow[r] = lane;
         Name f = name(row);

@@ -1,6 +1,5 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.Outcome;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.rows.Row;
@@ -20,8 +19,6 @@ final class RuleMatcher {
     private boolean hasMatched;
     private boolean wasFalse;
     private boolean latestHasContent;
-    private int weakened;
-    private int answeredDeletes;
 
     RuleMatcher(FieldRule rule, List<FieldRule> all) {
         this.rule = rule;
@@ -60,11 +57,6 @@ final class RuleMatcher {
         return isTrue;
     }
 
-    /** Counts an operation that would have a definite outcome without this rule. */
-    void countWeakened() {
-        weakened++;
-    }
-
     /** Counts a match that had no effect, because the rule's outcome is not one of this function. */
     void countUnused(String f) {
         // Records of every function may have an empty field, a false flag or a default value.
@@ -73,18 +65,26 @@ final class RuleMatcher {
         }
     }
 
-    /** The latest record is an ok delete. Whether true or false, its flag says what it saw. */
-    void countDelete() {
-        if (latestHasContent
-                && column == null
-                && rule.isFlag()
-                && rule.meaning().equals("absent")) {
-            answeredDeletes++;
-        }
+    /** Whether the field of the latest record is not empty. */
+    boolean hasContent() {
+        return latestHasContent;
     }
 
-    /** A doubt is a reason to distrust a pass. Refuses a flag whose word for false is unknown. */
-    void report(Consumer<String> notes, Consumer<String> doubts) {
+    /** For a record that the rule did not match: whether its flag says that the key existed. */
+    boolean deniesAbsence() {
+        return latestHasContent
+                && column == null
+                && rule.isFlag()
+                && rule.meaning().equals("absent");
+    }
+
+    /**
+     * Refuses a flag whose word for false is unknown.
+     *
+     * @param unused learns that the rule matched none of the words of its field
+     * @param doubts learns what the rule leaves open
+     */
+    void report(Consumer<String> notes, Consumer<String> unused, Consumer<String> doubts) {
         String subject = "the rule " + rule;
         if (rule.isFlag() && !unknownWords.isEmpty()) {
             String words = unknownWords + "; name the words that it should match, as in " + rule.meaning() + "="
@@ -96,19 +96,12 @@ final class RuleMatcher {
         } else if (!hasMatched) {
             String sentence = subject + " matched nothing" + (unknownWords.isEmpty() ? "" : " among " + unknownWords);
             // In a field of outcomes, the word that a misspelled rule misses is refused.
-            (unknownWords.isEmpty() || column == Column.OUTCOME || column == Column.END ? notes : doubts)
+            (unknownWords.isEmpty() || column == Column.OUTCOME || column == Column.END ? notes : unused)
                     .accept(sentence);
         }
         if (!otherFunctions.isEmpty()) {
             doubts.accept(subject + " also matches " + otherFunctions
                     + ", to which it does not apply, so the check ignores that answer");
-        } else if (answeredDeletes > 0) {
-            doubts.accept(subject + " applies only to reads, so the check ignores whether a delete found its key;"
-                    + " deletes with that flag: " + answeredDeletes);
-        }
-        if (weakened > 0 && column != Column.END && rule.namedOutcome() != Outcome.INFO) {
-            doubts.accept(subject + " makes operations indeterminate that report no error: " + weakened
-                    + "; if their outcome is known, this can hide a violation");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.format;
 
+import dev.minos.history.History;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
@@ -76,10 +77,16 @@ final class TimeOrder {
             boolean isLater = events.get(i).time().compareTo(events.get(i - 1).time()) > 0;
             instants[i] = instants[i - 1] + (isLater ? 1 : 0);
         }
-        columns.ties = new EqualTimes(
-                instants, events.stream().mapToInt(Timed::sequence).toArray());
+        int[] clients = new int[instants.length];
         for (int row = 0; row < columns.size; row++) {
-            columns.process.set(row, processes.get(columns.process.get(row)).intValue());
+            int process = processes.get(columns.process.get(row)).intValue();
+            columns.process.set(row, process);
+            clients[columns.invoked.get(row)] = process;
+            if (columns.ended.get(row) != History.NEVER) {
+                clients[columns.ended.get(row)] = process;
+            }
         }
+        columns.ties = new EqualTimes(
+                instants, clients, events.stream().mapToInt(Timed::sequence).toArray());
     }
 }

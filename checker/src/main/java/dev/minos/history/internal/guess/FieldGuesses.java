@@ -79,11 +79,30 @@ final class FieldGuesses {
         Predicate<String> saysOk = word -> outcome(word) == Outcome.OK && !word.equalsIgnoreCase("true");
         take("outcome", field -> contents(field).stream().anyMatch(saysOk) ? 1 : 0);
         renames(new Header(List.copyOf(names)));
+        if (layout.contains("output=" + field("output"))) {
+            layout.addAll(answers());
+        }
     }
 
     /** The rules that say where the parts of an operation are; empty if the reader finds them by itself. */
     List<String> layout() {
         return layout;
+    }
+
+    /** The field that holds the results of reads. */
+    String resultField() {
+        return field(knows("output") ? "output" : "value");
+    }
+
+    /** The rules for the words among the results, such as timeout or NotFound, that no operation wrote. */
+    List<String> answers() {
+        Set<String> words = contents(where(this::completes), resultField());
+        words.removeAll(contents(where(r -> !Functions.QUERIES.contains(f(r))), field("value")));
+        return words.stream()
+                .filter(word -> FieldRule.isPrintable(word) && Answers.meaning(word) != null)
+                .limit(MOST_WORDS)
+                .map(word -> Answers.meaning(word) + "=" + resultField() + ":" + word)
+                .toList();
     }
 
     /** The rules for clocks of other names that contradict the order of the lines. */

@@ -17,11 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>> {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
-    private static final int MOST_READ = 200_000;
+    static final int MOST_READ = 200_000;
 
     final List<Map<String, String>> records = new ArrayList<>();
     private final Map<Integer, Integer> shapes = new HashMap<>();
+    private final int mostRead;
     private int read;
+
+    FieldSample(int mostRead) {
+        this.mostRead = mostRead;
+    }
 
     /** This exception stops the reader once the sample has seen enough. */
     static final class Complete extends RuntimeException {
@@ -30,26 +35,39 @@ final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>
 
     @Override
     public void accept(Map<String, @Nullable Object> record, long line) {
-        if (++read > MOST_READ || records.size() > 5 * FIRST) {
+        if (++read > mostRead || records.size() > 5 * FIRST) {
             throw new Complete();
         }
         Map<String, @Nullable Object> flat = new LinkedHashMap<>();
         FieldMapping.flatten("", record, FieldSample::isStruct, flat);
-        Map<String, String> texts = new LinkedHashMap<>();
         int shape = 0;
         for (var field : flat.entrySet()) {
-            String text = FieldRule.text(field.getValue());
-            if (field.getValue() != null) {
-                texts.put(field.getKey(), text.substring(0, Math.min(text.length(), 200)));
-                boolean isWord = text.chars().noneMatch(Character::isDigit)
-                        && !field.getKey().matches("key|value");
-                shape = 31 * shape
-                        + (field.getKey() + (isWord ? text : text.equals("0") || text.startsWith("-"))).hashCode();
-            }
+            shape = field.getValue() == null ? shape : 31 * shape + shape(field.getKey(), field.getValue());
         }
-        if (!isOfNemesis(texts) && (shapes.merge(shape, 1, Integer::sum) <= 2 || read <= FIRST)) {
+        if (shapes.getOrDefault(shape, 0) >= 2 && read > FIRST) {
+            return;
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        flat.forEach((name, content) -> {
+            if (content != null) {
+                String text = FieldRule.text(content);
+                texts.put(name, text.substring(0, Math.min(text.length(), 200)));
+            }
+        });
+        if (!isOfNemesis(texts)) {
+            shapes.merge(shape, 1, Integer::sum);
             records.add(texts);
         }
+    }
+
+    /** A word stands for itself, and anything else for whether it is zero or negative. */
+    private static int shape(String name, Object content) {
+        String text = content instanceof Long number ? (number > 0 ? "1" : "0") : FieldRule.text(content);
+        boolean isWord = !name.equals("key") && !name.equals("value");
+        for (int at = 0; isWord && at < text.length(); at++) {
+            isWord = !Character.isDigit(text.charAt(at));
+        }
+        return 31 * name.hashCode() + (isWord ? text.hashCode() : text.equals("0") || text.startsWith("-") ? 1 : 0);
     }
 
     /** If no field has the name of a process, a record of a client is known by its function. */

@@ -1,5 +1,6 @@
 package dev.minos.history.internal.guess;
 
+import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
@@ -8,6 +9,7 @@ import dev.minos.history.internal.format.OutcomeRules;
 import dev.minos.history.internal.text.BadInput;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -20,8 +22,12 @@ public record GuessingReader(HistoryFile source) {
     private static final int GUESSING_ROUNDS = 3;
 
     /** A field that holds only names of functions is used at once; any other guess is left to the user. */
-    public HistoryFile.Report read(Naming naming, LongConsumer bytesRead) throws IOException {
-        return read(naming, bytesRead, List.of());
+    public History read(Naming naming, LongConsumer bytesRead) throws IOException {
+        HistoryFile.Report report = read(naming, bytesRead, List.of());
+        // A pipe cannot be read again.
+        return Files.isRegularFile(source.file())
+                ? report.history().with(OtherReadings.origin(report, naming))
+                : report.history();
     }
 
     private HistoryFile.Report read(Naming naming, LongConsumer bytesRead, List<String> notes) throws IOException {
@@ -48,6 +54,13 @@ public record GuessingReader(HistoryFile source) {
 
     /** What to append to a refusal: a guess with which the file was read, and the words that only the user can explain. */
     private String advice(FieldGuesses guesses, HistoryFormatException refusal, Naming naming) throws IOException {
+        if (refusal.problem().equals(HistoryFile.FALSE_RESULT)) {
+            List<String> asOutputs = new ArrayList<>(List.of("output=result"));
+            asOutputs.addAll(guesses(source.with(asOutputs)).answers().stream()
+                    .filter(rule -> !rule.startsWith("absent="))
+                    .toList());
+            return "; say which with " + FieldRule.option(asOutputs) + " or --field outcome=result";
+        }
         List<String> guess = layout(guesses);
         for (int round = 1; guesses.knows("f"); round++) {
             HistoryFile trial = source.with(guess.isEmpty() ? NEUTRAL_RULE : guess);
@@ -76,22 +89,28 @@ public record GuessingReader(HistoryFile source) {
         return "";
     }
 
-    /**
-     * Guesses what the other fields mean. The first group of rules, which may be empty, says where the parts of an operation
-     * are. Each other group is one reading of a field that varies with the outcome.
-     */
-    public List<List<String>> guessFields() throws IOException {
-        FieldGuesses guesses = guesses(source);
+    /** Guesses where the parts of an operation are; empty if the reader finds them by itself. */
+    public List<String> guessLayout() throws IOException {
+        return layout(guesses(source));
+    }
+
+    /** The first group of rules is the layout. Each other group, which may be empty, is one reading of a field. */
+    static List<List<String>> groups(FieldGuesses guesses) {
         Stream<String> others = Stream.concat(guesses.clocks().stream(), new OutcomeGuesses(guesses).marks().stream());
-        return Stream.concat(Stream.of(layout(guesses)), others.map(List::of)).toList();
+        return Stream.concat(Stream.of(layout(guesses), guesses.answers()), others.map(List::of))
+                .toList();
     }
 
     private static List<String> layout(FieldGuesses guesses) {
         return guesses.layout().stream().filter(FieldRule::isPrintable).toList();
     }
 
-    private static FieldGuesses guesses(HistoryFile file) throws IOException {
-        FieldSample sample = new FieldSample();
+    static FieldGuesses guesses(HistoryFile file) throws IOException {
+        return guesses(file, FieldSample.MOST_READ);
+    }
+
+    static FieldGuesses guesses(HistoryFile file, int mostRecords) throws IOException {
+        FieldSample sample = new FieldSample(mostRecords);
         try {
             file.sample(sample);
         } catch (FieldSample.Complete stopped) {

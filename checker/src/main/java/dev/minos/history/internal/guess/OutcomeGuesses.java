@@ -24,10 +24,14 @@ final class OutcomeGuesses {
             return;
         }
         layout.fieldsWithoutMeaning().forEach(this::mark);
-        if (has(layout.where(r -> layout.get(r, "outcome").equalsIgnoreCase("false")), "(?!read|cas).*")) {
+        List<Integer> notOk = layout.where(r -> layout.get(r, "outcome").equalsIgnoreCase("false"));
+        if (has(notOk, "(?!read|cas).*")) {
             marks.add("info=" + layout.field("outcome") + ":false");
+        } else if (has(notOk, "read")
+                && layout.contents(notOk, layout.field("error")).isEmpty()) {
+            marks.add("absent=" + layout.field("outcome") + ":false");
         }
-        String result = layout.field(layout.knows("output") ? "output" : "value");
+        String result = layout.resultField();
         if (marks.stream().noneMatch(mark -> mark.startsWith("absent"))
                 && layout.reads().stream().anyMatch(r -> layout.isEmptyString(r, result))) {
             marks.add("absent=" + result + ":");

@@ -3,6 +3,7 @@ package dev.minos.history.internal.rows;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.RecordReader;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads CSV as programs and spreadsheets save it. All cells stay text. One thread, one file. */
 public final class CsvTable {
+    /** What is said of the line that {@link Table#cutLine} names. */
+    public static final String CUT = "is torn (it has no line end) and may be cut short";
+
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
     private static final int MOST_TITLE_LINES = 100;
     private static final int LONGEST_HEADER = 1 << 14;
@@ -37,6 +41,7 @@ public final class CsvTable {
     private final Table table;
     private final Padding padding = new Padding();
     private @Nullable Header header;
+    private @Nullable Row unterminated;
     private long shortRows;
     private long firstShortRow;
 
@@ -179,7 +184,7 @@ public final class CsvTable {
             return;
         }
         // A line end at the end of the file gives an empty record.
-        table.cutLine = 0;
+        unterminated = null;
         if (isRule(cells) || repeats(names.names(), cells)) {
             return;
         }
@@ -191,7 +196,7 @@ public final class CsvTable {
             }
             return;
         }
-        table.cutLine = cells.length < names.names().size() ? line : 0;
+        unterminated = row;
         if (table.rows().isEmpty() && isUnits(row)) {
             table.unit(row.word(Column.START));
         } else {
@@ -276,8 +281,31 @@ public final class CsvTable {
         }
     }
 
+    /** A register's value or key is whole if no other row has a longer one that starts like it. */
+    private boolean mayBeCut(Row last) {
+        int at = last.header().names().size() - 1;
+        String text = at < last.cells.length ? last.cells[at].text() : "";
+        if (text.isEmpty()) {
+            return true;
+        }
+        Column column = Header.columnOf(last.header().names().get(at));
+        if (column == Column.START || column == Column.END) {
+            return false;
+        }
+        boolean isOutcome = column == Column.OUTCOME && text.matches("(?i)ok|fail|info");
+        return !isOutcome
+                && table.rows().stream()
+                        .anyMatch(row -> !Functions.ON_ONE_KEY.contains(Functions.standard(row.word(Column.F)))
+                                || Arrays.stream(Column.values())
+                                        .filter(other -> other != Column.START && other != Column.END)
+                                        .map(row::text)
+                                        .anyMatch(other ->
+                                                other != null && other.startsWith(text) && !other.equals(text)));
+    }
+
     private Table finish() {
         padding.restore(table);
+        table.cutLine = unterminated != null && mayBeCut(unterminated) ? unterminated.line() : 0;
         if (shortRows > 0) {
             table.note("rows that stop before the end column are indeterminate: " + shortRows + ", the first on line "
                     + firstShortRow);

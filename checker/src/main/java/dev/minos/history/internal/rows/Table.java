@@ -2,6 +2,7 @@ package dev.minos.history.internal.rows;
 
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class Table {
     private final Set<Header> headers = new LinkedHashSet<>();
     private final List<String> notes = new ArrayList<>();
     private final char likelyDecimalMark;
+    /** The number of lines before each file but the first. */
+    private final List<Long> fileStarts = new ArrayList<>();
+
     private int unitExponent = -1;
     long cutLine;
 
@@ -55,6 +59,9 @@ public final class Table {
             throw new BadInput(1, "the times have another unit than in the files before; use one for all");
         }
         unitExponent = Math.max(unitExponent, other.unitExponent);
+        if (!rows.isEmpty()) {
+            fileStarts.add(linesBefore);
+        }
         other.rows.forEach(row -> addShared(new Row(linesBefore + row.line(), row.header(), row.cells)));
         other.notes.forEach(note -> notes.add(file + ": " + note));
     }
@@ -63,7 +70,17 @@ public final class Table {
         return rows;
     }
 
-    /** The line of the last row if that has neither a line end nor as many cells as the header; otherwise 0. */
+    int files() {
+        return fileStarts.size() + 1;
+    }
+
+    /** The number of the file that the row is from. */
+    int file(Row row) {
+        int at = Collections.binarySearch(fileStarts, row.line());
+        return at < 0 ? -at - 1 : at;
+    }
+
+    /** The line of the last row if that has no line end and may be cut short; otherwise 0. */
     public long cutLine() {
         return cutLine;
     }

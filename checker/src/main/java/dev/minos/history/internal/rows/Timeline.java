@@ -60,9 +60,14 @@ public final class Timeline {
         }
     }
 
-    /** The events that have a time. At equal times starts come first, which makes the operations concurrent. */
+    /** The events that have a time. At equal times starts come first; {@link ClientOrder} knows better. */
     public IntStream events() {
         return Arrays.stream(order);
+    }
+
+    /** Whether two events that have times have the same. */
+    public boolean coincide(int event, int other) {
+        return whole == null ? time(event).compareTo(time(other)) == 0 : whole.coincide(event, other);
     }
 
     public boolean hasEnd(int row) {

@@ -47,6 +47,10 @@ final class WholeTimes {
         return times[event] >= 0;
     }
 
+    boolean coincide(int event, int other) {
+        return times[event] == times[other];
+    }
+
     /** Since the first start; -1 if that is too large. */
     long nanos(int event, long unitNanos) {
         long time = times[event] - first;

@@ -143,7 +143,11 @@ final class EvidenceProperties {
         History history = clients.build();
         Model<?> model = Models.named("kv-append");
         if (Linearizability.check(
-                        history, CheckOptions.defaults().withModel(model).withThreads(1))
+                        history,
+                        CheckOptions.defaults()
+                                .ignoringDoubts()
+                                .withModel(model)
+                                .withThreads(1))
                 instanceof Verdict.Violated violated) {
             verify(Definition.of(model, history), violated.counterexample(), "monitor");
         }
@@ -160,6 +164,7 @@ final class EvidenceProperties {
         // The engine auto leaves a short multi-register history to the search.
         Engine usual = name.equals("multi-register") ? Engine.ALL : Engine.AUTO;
         CheckOptions options = CheckOptions.defaults()
+                .ignoringDoubts()
                 .withModel(model)
                 .withThreads(1)
                 .withEngine(random.nextInt(5) == 0 ? Engine.SEARCH : usual);
@@ -184,7 +189,8 @@ final class EvidenceProperties {
                 .ok(5);
         History history =
                 clients.invoke(6, "drain", null).ok(6, List.of(2L, 2L, 2L)).build();
-        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().withModel(Models.named("queue")));
+        Verdict verdict = Linearizability.check(
+                history, CheckOptions.defaults().ignoringDoubts().withModel(Models.named("queue")));
         assertEquals(6, ((Verdict.Violated) verdict).counterexample().culprit().process());
     }
 
@@ -193,8 +199,9 @@ final class EvidenceProperties {
         HistoryBuilder clients = History.builder().invoke(1, "write", null, 1L).ok(1);
         clients.invokeCas(2, null, 1L, 2L).ok(2).invokeCas(3, null, 1L, 3L).refuse(3);
         History history = clients.invokeCas(4, null, 1L, 4L).ok(4).build();
-        Counterexample found =
-                ((Verdict.Violated) Linearizability.check(history, CheckOptions.defaults())).counterexample();
+        Counterexample found = ((Verdict.Violated)
+                        Linearizability.check(history, CheckOptions.defaults().ignoringDoubts()))
+                .counterexample();
         verify(Definition.of(Models.named("kv"), history), found, "zones");
         assertEquals(Counterexample.Kind.DOUBLE_SWAP, found.kind());
     }
@@ -228,8 +235,8 @@ final class EvidenceProperties {
                 .ok(2);
         History history = clients.invoke(3, "drain", null).ok(3, List.of("a")).build();
         Model<?> queue = Models.named("queue");
-        Counterexample found = ((Verdict.Violated)
-                        Linearizability.check(history, CheckOptions.defaults().withModel(queue)))
+        Counterexample found = ((Verdict.Violated) Linearizability.check(
+                        history, CheckOptions.defaults().ignoringDoubts().withModel(queue)))
                 .counterexample();
         assertEquals(
                 "The drain by process 3 ended without \"b\", which was in the queue the whole time", found.sentence());

@@ -115,8 +115,10 @@ final class PlantedAnomalyProperties {
     }
 
     private static String explained(HistoryBuilder clients, String model, String name) {
-        CheckOptions options =
-                CheckOptions.defaults().withModel(Models.named(model)).withThreads(1);
+        CheckOptions options = CheckOptions.defaults()
+                .ignoringDoubts()
+                .withModel(Models.named(model))
+                .withThreads(1);
         Counterexample found = assertInstanceOf(Verdict.Violated.class, Linearizability.check(clients.build(), options))
                 .counterexample();
         Anomaly anomaly = Anomaly.of(found);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 /** What is shown of a violated history of a model given by steps. */
 final class ModelCounterexampleTest {
     private static Counterexample of(HistoryBuilder clients, String model) {
-        Verdict verdict =
-                Linearizability.check(clients.build(), CheckOptions.defaults().withModel(Models.named(model)));
+        Verdict verdict = Linearizability.check(
+                clients.build(), CheckOptions.defaults().ignoringDoubts().withModel(Models.named(model)));
         return assertInstanceOf(Verdict.Violated.class, verdict).counterexample();
     }
 
@@ -87,7 +87,8 @@ final class ModelCounterexampleTest {
         clients.on("n1").invoke(1, "call", null).on("n2").invoke(2, "call", null);
         clients.invoke(3, "read", null).ok(3, "n2").invoke(3, "read", null).ok(3, "n1");
         Verdict verdict = Linearizability.check(
-                clients.info(1).info(2).build(), CheckOptions.defaults().withModel(new LastCaller()));
+                clients.info(1).info(2).build(),
+                CheckOptions.defaults().ignoringDoubts().withModel(new LastCaller()));
         assertInstanceOf(Verdict.Linearizable.class, verdict);
         assertNotNull(verdict.keys().get(0).witness());
     }

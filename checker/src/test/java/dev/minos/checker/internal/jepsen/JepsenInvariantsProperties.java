@@ -3,6 +3,7 @@ package dev.minos.checker.internal.jepsen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.Invariants;
@@ -50,7 +51,8 @@ class JepsenInvariantsProperties {
         History history = RandomHistories.of(seed, name);
         Object start = initial.isEmpty() ? null : name.equals("counter-final") ? initial.get(0) : initial;
         Model<?> model = Models.beginningWith(start, Models.named(name));
-        CheckResult result = Invariants.check(history, model);
+        CheckResult result = Invariants.check(
+                history, CheckOptions.defaults().ignoringDoubts().withModel(model), keys -> {});
         Definitions truth = new Definitions(name, history, initial);
         assertEquals(truth.validity, result.validity(), result::toString);
         assertEquals(truth.figures, result.figures());

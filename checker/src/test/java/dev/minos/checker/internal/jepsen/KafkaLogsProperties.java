@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Anomaly;
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Invariants;
 import dev.minos.checker.Models;
@@ -79,7 +80,7 @@ class KafkaLogsProperties {
     }
 
     @Example
-    void aSkipAfterAnEmptyListIsOnlyAWarningIfAnotherPollReturnsTheMessage() {
+    void aSkipAfterAnEmptyListIsOnlyADoubtIfAnotherPollReturnsTheMessage() {
         HistoryBuilder history = threeSends();
         poll(history, 1, 0, List.of(List.of(0, 1)));
         poll(history, 1, 1, List.of());
@@ -88,6 +89,9 @@ class KafkaLogsProperties {
                 "lost-message", check(history.snapshot()).anomalies().get(0).name());
 
         poll(history, 2, 2, List.of(List.of(2, 2)));
+        assertEquals(
+                Validity.UNKNOWN,
+                Invariants.check(history.snapshot(), Models.named("kafka")).validity());
         CheckResult result = check(history.build());
         assertEquals(Validity.VALID, result.validity());
         assertEquals(
@@ -97,7 +101,7 @@ class KafkaLogsProperties {
     }
 
     @Example
-    void committedOffsetsAreOnlyWarnedOf() {
+    void committedOffsetsAreOnlyDoubted() {
         HistoryBuilder history = threeSends();
         poll(history, 1, 0, List.of(List.of(0, 1), List.of(2, 2), List.of(4, 3)));
         history.invoke(1, "commit", null, Map.of("a", 4)).invoke(2, "assign", null, List.of("a"));
@@ -106,6 +110,9 @@ class KafkaLogsProperties {
 
         history.invoke(2, "assign", null, List.of("a")).ok(2, Map.of("a", 2));
         history.invoke(2, "assign", null, List.of("a")).ok(2, Map.of("a", 5));
+        assertEquals(
+                Validity.UNKNOWN,
+                Invariants.check(history.snapshot(), Models.named("kafka")).validity());
         CheckResult result = check(history.build());
         assertEquals(Validity.VALID, result.validity());
         assertEquals(
@@ -157,6 +164,7 @@ class KafkaLogsProperties {
     }
 
     private static CheckResult check(History history) {
-        return Invariants.check(history, Models.named("kafka"));
+        return Invariants.check(
+                history, CheckOptions.defaults().ignoringDoubts().withModel(Models.named("kafka")), keys -> {});
     }
 }

@@ -82,7 +82,10 @@ final class KnossosTest {
                 .ok(1, null);
         Verdict verdict = Linearizability.check(
                 clients.build(),
-                CheckOptions.defaults().withEngine(Engine.KNOSSOS).withTimeout(Duration.ofMinutes(5)));
+                CheckOptions.defaults()
+                        .ignoringDoubts()
+                        .withEngine(Engine.KNOSSOS)
+                        .withTimeout(Duration.ofMinutes(5)));
         assertEquals(
                 List.of(Decision.LINEARIZABLE, Decision.VIOLATED),
                 verdict.keys().stream().map(KeyResult::decision).toList());

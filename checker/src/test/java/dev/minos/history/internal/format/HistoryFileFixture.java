@@ -52,7 +52,7 @@ public abstract class HistoryFileFixture {
     }
 
     public static boolean isLinearizable(History history) {
-        Verdict verdict = Linearizability.check(history, CheckOptions.defaults());
+        Verdict verdict = Linearizability.check(history, CheckOptions.defaults().ignoringDoubts());
         assertFalse(verdict instanceof Verdict.Unknown, verdict.toString());
         return verdict instanceof Verdict.Linearizable;
     }

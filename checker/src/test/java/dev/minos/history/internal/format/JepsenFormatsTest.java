@@ -222,6 +222,15 @@ class JepsenFormatsTest {
         assertEquals(history.events(), back.events());
     }
 
+    @Test
+    void aPatternAQuotedProcessAndANumberedNodeAreOrdinary() throws IOException {
+        History history = read("""
+                {:process "2" :type :invoke :f :read :node 3}
+                {:process "2" :type :info :f :read :node 3 :data {:wanted #"OK \\d+ \\"x\\""}}
+                """);
+        assertEquals(List.of(2, "3"), Arrays.asList(history.process(0), history.node(0)));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -229,7 +238,7 @@ class JepsenFormatsTest {
                 "{:process 1, :type :begin, :f :read}       | expected :type",
                 "{:process 1, :type :invoke}                | expected an :f",
                 "{:type :invoke, :f :read}                  | expected a :process",
-                "{:process \"2\", :type :ok, :f :read}      | process must be a number",
+                "{:process \"b\", :type :ok, :f :read}      | process must be a number",
                 "{:process 1, :type :invoke, :f :cas, :value 1} | cas needs the list",
                 "{:process 1, :type :ok, :f :read}          | no open invocation",
                 "{:process 1, :type :invoke, :f :read, :time x} | expected a number as :time",

@@ -72,7 +72,8 @@ public final class RecordedLoad {
         long began = System.nanoTime();
         List<String> verdicts = new ArrayList<>();
         for (String mode : workload.modes()) {
-            Verdict verdict = Linearizability.check(history.withReadsOf(mode), CheckOptions.defaults());
+            Verdict verdict = Linearizability.check(
+                    history.withReadsOf(mode), CheckOptions.defaults().ignoringDoubts());
             verdicts.add(mode + " " + word(verdict));
         }
         return new Figures(rate, history.size(), recording, Duration.ofNanos(System.nanoTime() - began), verdicts);

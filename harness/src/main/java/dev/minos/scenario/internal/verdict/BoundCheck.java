@@ -65,7 +65,10 @@ public record BoundCheck(@Nullable StalenessBound bound, CheckResult shown) {
         if (obstacle != null) {
             return new BoundCheck(untested(workload, mode, obstacle), own);
         }
-        CheckResult check = BoundedStaleness.check(history.withReadsOf(mode), limit, options.withEngine(Engine.AUTO));
+        CheckResult check = BoundedStaleness.check(
+                history.withReadsOf(mode),
+                limit,
+                options.withEngine(Engine.AUTO).ignoringDoubts());
         Status status = switch (check.validity()) {
             case VALID -> Status.HOLDS;
             case INVALID -> Status.VIOLATED;

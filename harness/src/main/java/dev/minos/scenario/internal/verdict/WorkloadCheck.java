@@ -39,9 +39,10 @@ public final class WorkloadCheck {
 
     private WorkloadCheck() {}
 
-    /** What a workload's checker is asked about one mode. */
+    /** What a workload's checker is asked about one mode. A workload knows what it recorded, so there is no other reading. */
     public static CheckContext context(Workload workload, String mode, CheckOptions options) {
-        return new CheckContext(mode, workload.levels().get(mode), claim(workload, mode), workload.keys(), options);
+        return new CheckContext(
+                mode, workload.levels().get(mode), claim(workload, mode), workload.keys(), options.ignoringDoubts());
     }
 
     /** What the system claims for a mode. */

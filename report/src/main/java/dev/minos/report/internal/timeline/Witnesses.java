@@ -23,7 +23,8 @@ import java.util.Set;
  * @param history the selection of operations that was checked
  */
 public record Witnesses(String mode, History history, List<KeyResult> keys) {
-    private static final CheckOptions RECHECK = CheckOptions.defaults().withTimeout(Duration.ofSeconds(5));
+    private static final CheckOptions RECHECK =
+            CheckOptions.defaults().ignoringDoubts().withTimeout(Duration.ofSeconds(5));
 
     public Witnesses {
         keys = List.copyOf(keys);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.output.AnomaliesJson;
@@ -200,6 +201,10 @@ public final class CheckJson {
             json.put("acknowledgedWrites", evidence.acknowledged()).put("constrainingReads", evidence.constraining());
         }
         json.put("reason", mode.reason());
+        Doubt doubt = mode.check().doubt();
+        if (doubt != null) {
+            json.put("doubt", doubt.kind().text());
+        }
         String level = mode.result().subject().level();
         if (level != null) {
             json.put("level", level);

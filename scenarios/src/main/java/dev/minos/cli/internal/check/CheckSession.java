@@ -16,32 +16,42 @@ public record CheckSession(
     /** Where and how results are printed. */
     public record Output(PrintWriter out, PrintWriter err, boolean json, boolean witness) {}
 
-    /** @param report null without {@code --report} */
-
     /** Returns the exit code. */
     public int run(List<Path> files) {
         List<Integer> codes = new ArrayList<>();
-        JoinAdvice advice = files.size() > 1 ? new JoinAdvice() : null;
+        SeparateFiles separate = new SeparateFiles(judge, files.size());
         try (Lookahead lookahead = new Lookahead(judge, files)) {
-            for (Path file : files) {
-                codes.add(check(file, List.of(), lookahead.next(), advice, codes.size() + 1, files.size()));
-                output.out().flush();
+            for (int i = 0; i < files.size(); i++) {
+                Path file = files.get(i);
+                JudgedHistory known = lookahead.next();
+                judge.progress().begin(file, i + 1, files.size());
+                try {
+                    JudgedHistory judged = known != null ? known : judged(file, List.of());
+                    separate.add(judged).forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
+                } catch (Unchecked e) {
+                    separate.release().forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
+                    codes.add(show(file, e));
+                }
             }
         }
-        String warning = advice == null ? null : advice.warning(judge);
-        PrintWriter remarks = output.json() ? output.err() : output.out();
-        if (warning != null) {
-            remarks.println(warning);
-        } else if (advice != null && advice.mayBeOfOneRun()) {
-            remarks.println("note: each file was checked separately; files of one run need --join");
+        separate.finish().forEach(each -> codes.add(show(each, codes.size() + 1, files.size())));
+        if (separate.mayBeOfOneRun()) {
+            (output.json() ? output.err() : output.out())
+                    .println("note: each file was checked separately; files of one run need --join");
         }
         return finish(codes);
     }
 
     /** Checks the files as one history, and returns the exit code. */
     public int runJoined(List<Path> files) {
-        int code = check(files.get(0), files, null, null, 1, 1);
-        return finish(new ArrayList<>(List.of(code)));
+        List<Integer> codes = new ArrayList<>();
+        judge.progress().begin(files.get(0), 1, 1);
+        try {
+            codes.add(show(judged(files.get(0), files), 1, 1));
+        } catch (Unchecked e) {
+            codes.add(show(files.get(0), e));
+        }
+        return finish(codes);
     }
 
     private int finish(List<Integer> codes) {
@@ -51,45 +61,44 @@ public record CheckSession(
         return JudgedHistory.worst(codes);
     }
 
-    private int check(
-            Path file,
-            List<Path> joined,
-            @Nullable JudgedHistory known,
-            @Nullable JoinAdvice advice,
-            int number,
-            int files) {
-        CheckProgress progress = judge.progress();
-        progress.begin(file, number, files);
-        JudgedHistory judged;
+    /** A file got no verdict. */
+    private static final class Unchecked extends Exception {
+        private static final long serialVersionUID = 1;
+        private final int code;
+
+        Unchecked(String message, int code) {
+            super(message, null, false, false);
+            this.code = code;
+        }
+    }
+
+    private JudgedHistory judged(Path file, List<Path> joined) throws Unchecked {
         try {
-            if (known != null) {
-                judged = known;
-            } else {
-                judged = joined.isEmpty() ? judge.judge(file) : judge.judgeJoined(joined);
-            }
+            return joined.isEmpty() ? judge.judge(file) : judge.judgeJoined(joined);
         } catch (HistoryFormatException e) {
-            return unchecked(file, String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
+            throw new Unchecked(String.valueOf(e.getMessage()), ExitCode.UNREADABLE_INPUT);
         } catch (IOException e) {
-            return unchecked(file, "cannot read " + file + ": " + e.getMessage(), ExitCode.UNREADABLE_INPUT);
+            throw new Unchecked("cannot read " + file + ": " + e.getMessage(), ExitCode.UNREADABLE_INPUT);
         } catch (OutOfMemoryError e) {
             // A checker that breaks down has decided nothing.
-            return unchecked(
-                    file,
+            throw new Unchecked(
                     file + " does not fit into the heap; give the JVM more memory (MINOS_JAVA_OPTS=-Xmx8g)",
                     ExitCode.UNKNOWN);
         } catch (StackOverflowError e) {
-            return unchecked(file, file + " could not be checked: the checker ran out of stack", ExitCode.UNKNOWN);
+            throw new Unchecked(file + " could not be checked: the checker ran out of stack", ExitCode.UNKNOWN);
         } catch (IllegalArgumentException e) {
-            return unchecked(file, file + ": " + e.getMessage(), ExitCode.USAGE);
+            throw new Unchecked(file + ": " + e.getMessage(), ExitCode.USAGE);
         }
+    }
+
+    /** Returns the exit code. */
+    private int show(JudgedHistory judged, int number, int files) {
+        CheckProgress progress = judge.progress();
         progress.end();
         print(judged);
-        if (advice != null) {
-            advice.add(judged);
-        }
+        output.out().flush();
         if (report != null) {
-            output.out().flush();
-            progress.begin(file, number, files);
+            progress.begin(judged.file(), number, files);
             progress.doing("drawing the report");
             report.add(judged);
             progress.end();
@@ -109,8 +118,8 @@ public record CheckSession(
         }
     }
 
-    private int unchecked(Path file, String message, int code) {
-        String sentence = AnomalyText.plain(message);
+    private int show(Path file, Unchecked failure) {
+        String sentence = AnomalyText.plain(String.valueOf(failure.getMessage()));
         judge.progress().end();
         if (output.json()) {
             output.out().println(CheckJson.unreadable(file.toString(), sentence));
@@ -119,7 +128,8 @@ public record CheckSession(
         if (report != null) {
             report.addUnchecked(file, sentence);
         }
-        return code;
+        output.out().flush();
+        return failure.code;
     }
 
     private int write(CheckReport page) {

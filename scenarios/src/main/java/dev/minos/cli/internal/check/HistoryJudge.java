@@ -7,7 +7,6 @@ import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.HistoryFormatException;
 import dev.minos.history.ReadOptions;
-import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.history.internal.guess.GuessingReader;
@@ -38,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * @param mode the one read mode to judge; null for all
  * @param maxStaleness the staleness bound to check instead of linearizability; null for none
  * @param depth whether weaker consistency is measured as well
- * @param failOnVacuous whether a history in which nothing was observed is unknown in every format
  */
 public record HistoryJudge(
         ReadOptions reading,
@@ -49,11 +47,10 @@ public record HistoryJudge(
         @Nullable String mode,
         @Nullable Duration maxStaleness,
         Depth depth,
-        boolean failOnVacuous,
         CheckProgress progress) {
     /** How much is wanted. */
     public enum Depth {
-        /** The verdict without hints and warnings. */
+        /** The verdict without hints. */
         TRIAL,
         VERDICT,
         MEASURES
@@ -65,21 +62,18 @@ public record HistoryJudge(
     /** The same with other options and no progress line. */
     HistoryJudge silent(CheckOptions other, Depth wanted) {
         CheckProgress none = CheckProgress.none();
-        return new HistoryJudge(
-                reading, fields, models, transactions, other, mode, maxStaleness, wanted, failOnVacuous, none);
+        return new HistoryJudge(reading, fields, models, transactions, other, mode, maxStaleness, wanted, none);
     }
 
     /** The same for another question. */
     HistoryJudge asking(ReadOptions read, ModelChoice model, TransactionChoice levels) {
-        return new HistoryJudge(
-                read, fields, model, levels, options, mode, maxStaleness, depth, failOnVacuous, progress);
+        return new HistoryJudge(read, fields, model, levels, options, mode, maxStaleness, depth, progress);
     }
 
     /** Reads a history that is not of a run. */
     public History read(Path file) throws IOException {
         return new GuessingReader(new HistoryFile(file, reading, fields))
-                .read(naming(), progress.reading(Files.size(file)))
-                .history();
+                .read(naming(), progress.reading(Files.size(file)));
     }
 
     /** How a history that is not of a run is read for the chosen model. */
@@ -87,9 +81,18 @@ public record HistoryJudge(
         return models.isOwn() ? HistoryFile.Naming.FOR_OWN_MODEL : HistoryFile.Naming.STANDARD;
     }
 
-    /** Jepsen's tests add fields and fail reads freely, so only the other formats get notes about that. */
-    static boolean isHomeMade(Format format) {
-        return format == Format.JSONL || format == Format.JSON || format == Format.CSV;
+    /** Checks the files with more rules of {@code --field}. The results are empty if they cannot be checked in this way. */
+    List<JudgedMode> attempt(Path file, List<Path> joined, List<String> rules) {
+        HistoryJudge silent = silent(options.withGracePeriod(Duration.ZERO), Depth.TRIAL);
+        HistoryFile source = new HistoryFile(file, reading, fields, joined).with(rules);
+        try {
+            History history = new GuessingReader(source).read(naming(), bytes -> {});
+            return new ModelJudge(silent, file, source.format(), null)
+                    .of(history)
+                    .modes();
+        } catch (IOException | IllegalArgumentException | OutOfMemoryError unfit) {
+            return List.of();
+        }
     }
 
     /** A pipe can be read once only, and its beginning tells the format. */
@@ -143,9 +146,7 @@ public record HistoryJudge(
         Format format = source.format();
         // A run's workload knows its operations by the names that it gave them.
         HistoryFile.Naming naming = isRun ? HistoryFile.Naming.AS_WRITTEN : naming();
-        HistoryFile.Report report = new GuessingReader(source).read(naming, progress.reading(Files.size(content)));
-        History history = report.history();
-        Sources sources = report.sources();
+        History history = new GuessingReader(source).read(naming, progress.reading(Files.size(content)));
         RecordedRun run = isRun ? new RecordedRun(directory) : null;
         if (run != null && reading.timeUnit() != null) {
             throw new IllegalArgumentException("--time-unit does not apply to a run, whose times are in nanoseconds");
@@ -155,36 +156,21 @@ public record HistoryJudge(
         }
         Judge own = run == null ? null : ownJudge(run);
         Results found;
-        List<JudgedMode> modes;
         try {
-            JoinedOrder order = JoinedOrder.of(this, report, format);
-            history = order.history();
             found = run != null && own != null
                     ? recheck(history, run, own)
                     : new ModelJudge(this, file, format, run).of(history);
-            modes = found.modes().stream().map(order::qualify).toList();
         } catch (MalformedTransactionException e) {
-            throw sources.refusal(file.toString(), e.line(), String.valueOf(e.getMessage()));
+            throw history.origin().sources().refusal(file.toString(), e.line(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            List<String> guess = run == null && isHomeMade(format)
-                    ? new GuessingReader(report.source()).guessFields().get(0)
+            List<String> guess = run == null && HistoryFile.isHomeMade(format)
+                    ? new GuessingReader(source).guessLayout()
                     : List.of();
-            boolean helps = !guess.isEmpty()
-                    && !FieldTrials.attempt(this, report.source().with(guess)).isEmpty();
+            boolean helps = !guess.isEmpty() && !attempt(content, joined, guess).isEmpty();
             throw !helps ? e : new IllegalArgumentException(e.getMessage() + FieldRule.advice(guess), e);
         }
+        List<JudgedMode> modes = found.modes();
         List<String> notes = new ArrayList<>(history.notes());
-        if (run == null) {
-            UnusedInput unused = new UnusedInput(this, format, report);
-            modes = unused.warn(modes);
-            notes.addAll(unused.notes());
-            for (String doubt : report.doubts()) {
-                if (modes.stream().anyMatch(each -> !each.violated())) {
-                    modes = modes.stream().map(each -> each.withWarning(doubt)).toList();
-                    notes.remove(doubt);
-                }
-            }
-        }
         List<ModeResult> results = modes.stream().map(JudgedMode::result).toList();
         RunVerdict verdict = run == null
                 ? Verdicts.of(results, RunRecord.NONE)
@@ -212,7 +198,7 @@ public record HistoryJudge(
             notes.add("--measure applies only to reads of registers, and this is '" + found.model() + "'");
         }
         return new JudgedHistory(
-                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes, sources);
+                file, format.label(), found.model(), history, found.keys(), modes, verdict, isRun, notes);
     }
 
     /** A run is checked as its scenario says; null if an option asks for something else. */
@@ -243,10 +229,11 @@ public record HistoryJudge(
         return new Results(judge.workload().kind().word(), history.byKey().size(), judged, List.of());
     }
 
-    /** The options with the model for this history. */
+    /** The options with the model for this history, for timing its check as it was read. */
     public CheckOptions fitting(Path file, History history) throws IOException {
         Format format = new HistoryFile(file, reading, fields).format();
         ReadOptions.Keys keys = reading.forFile(file).keys();
-        return options.withModel(models.forHistory(history, format, keys).model());
+        return options.ignoringDoubts()
+                .withModel(models.forHistory(history, format, keys).model());
     }
 }

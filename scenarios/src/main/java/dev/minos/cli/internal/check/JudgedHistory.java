@@ -1,9 +1,12 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.checker.Doubt;
 import dev.minos.cli.support.ExitCode;
 import dev.minos.history.History;
 import dev.minos.history.internal.column.Sources;
+import dev.minos.scenario.internal.result.RunRecord;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.result.Verdicts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -30,33 +33,32 @@ public record JudgedHistory(
         List<JudgedMode> modes,
         RunVerdict verdict,
         boolean isOfRun,
-        List<String> notes,
-        Sources sources) {
+        List<String> notes) {
     public JudgedHistory {
         modes = List.copyOf(modes);
         notes = List.copyOf(notes);
     }
 
-    JudgedHistory(
-            Path file,
-            String format,
-            String model,
-            History history,
-            int keys,
-            List<JudgedMode> modes,
-            RunVerdict verdict,
-            boolean isOfRun,
-            List<String> notes) {
-        this(file, format, model, history, keys, modes, verdict, isOfRun, notes, Sources.NONE);
+    Sources sources() {
+        return history.origin().sources();
+    }
+
+    /** The same for a file that is of no run, without the verdicts that the doubt would reverse. */
+    JudgedHistory withDoubt(Doubt doubt) {
+        List<JudgedMode> doubted =
+                modes.stream().map(mode -> mode.withDoubt(doubt)).toList();
+        RunVerdict overall =
+                Verdicts.of(doubted.stream().map(JudgedMode::result).toList(), RunRecord.NONE);
+        return new JudgedHistory(file, format, model, history, keys, doubted, overall, false, notes);
     }
 
     /** The file and line of each of these indexes; empty unless the history is joined. */
     SortedMap<Integer, Sources.Place> places(Stream<Integer> indexes) {
         SortedMap<Integer, Sources.Place> places = new TreeMap<>();
-        Set<Integer> wanted = sources.isJoined() ? indexes.collect(Collectors.toSet()) : Set.of();
+        Set<Integer> wanted = sources().isJoined() ? indexes.collect(Collectors.toSet()) : Set.of();
         for (int op = 0; op < history.size() && places.size() < wanted.size(); op++) {
             if (wanted.contains(history.index(op))) {
-                places.put(history.index(op), sources.place(history.invokedLine(op)));
+                places.put(history.index(op), sources().place(history.invokedLine(op)));
             }
         }
         return places;

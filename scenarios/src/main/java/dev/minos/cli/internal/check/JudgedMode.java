@@ -2,6 +2,7 @@ package dev.minos.cli.internal.check;
 
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Counterexample;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.KeyResult;
 import dev.minos.checker.Limit;
 import dev.minos.checker.Validity;
@@ -47,8 +48,12 @@ public record JudgedMode(
         this(result, check, history, vacuity, hints, null);
     }
 
-    JudgedMode withWarning(String warning) {
-        return new JudgedMode(result, check.withWarning(warning), history, vacuity, hints, evidence);
+    JudgedMode withDoubt(Doubt doubt) {
+        CheckResult doubted = check.withDoubt(doubt);
+        return doubt.equals(doubted.doubt())
+                ? new JudgedMode(
+                        Judge.unknown(result, String.valueOf(doubted.reason())), doubted, null, null, List.of())
+                : this;
     }
 
     /** A guarantee that is checked without a model. */
@@ -76,10 +81,7 @@ public record JudgedMode(
 
     /** What deserves a warning although it is no violation. */
     List<String> warnings() {
-        return Stream.concat(ownWarnings().stream(), check.warnings().stream())
-                .map(AnomalyText::plain)
-                .distinct()
-                .toList();
+        return check.warnings().stream().map(AnomalyText::plain).distinct().toList();
     }
 
     /** The figures of the check as lines of text; empty if it has none. */
@@ -95,21 +97,6 @@ public record JudgedMode(
             }
         });
         return lines;
-    }
-
-    private List<String> ownWarnings() {
-        if (check.validity() != Validity.VALID) {
-            return List.of();
-        }
-        if (vacuous()) {
-            return List.of(
-                    "vacuous history: " + vacuity + ", so any store would pass; --fail-on-vacuous makes this exit 2");
-        }
-        return keyResults().stream()
-                .filter(key -> isInvariant() && !key.reason().isEmpty())
-                .limit(KEYS_WARNED_OF)
-                .map(key -> (key.key() == null ? "" : "key " + key.key() + ": ") + key.reason())
-                .toList();
     }
 
     /** Empty for a checker that does not work key by key. */

@@ -3,17 +3,16 @@ package dev.minos.cli.internal.check;
 import dev.minos.checker.BoundedStaleness;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Invariants;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Models;
-import dev.minos.checker.NilRead;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.doubt.Doubts;
 import dev.minos.checker.internal.interpret.Hints;
-import dev.minos.checker.internal.interpret.IgnoredFailures;
 import dev.minos.checker.internal.interpret.ModelChoice;
 import dev.minos.checker.internal.interpret.Recognition;
-import dev.minos.checker.internal.model.IgnoredResults;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.cli.internal.check.HistoryJudge.Depth;
@@ -24,7 +23,6 @@ import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
-import dev.minos.history.internal.format.HistoryFile;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.Judge;
@@ -33,10 +31,10 @@ import dev.minos.testbed.maelstrom.EchoWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,21 +48,16 @@ record ModelJudge(
      * What a model's checker found.
      *
      * @param level the consistency levels that were asked for; null if the model has none
-     * @param vacuous why nothing was observed; null if something was
      */
     record Found(
             CheckResult check,
             int keys,
             @Nullable String level,
             boolean linearizability,
-            @Nullable String vacuous,
             List<String> notes,
-            List<String> hints) {
-        Found(CheckResult check, int keys, @Nullable String level, boolean linearizability, @Nullable String vacuous) {
-            this(check, keys, level, linearizability, vacuous, List.of(), List.of());
-        }
-    }
+            List<String> hints) {}
 
+    private static final String NOTHING = "there is nothing to check: ";
     private static final int READS_LOOKED_AT = 100;
 
     Results of(History history) {
@@ -104,12 +97,8 @@ record ModelJudge(
         }
         asked.progress().checking(null, 0);
         long start = System.nanoTime();
-        Found found = asked.transactions()
-                .check(model, history, format, models.initial(), asked.options().timeout());
-        CheckResult check = checked(found);
-        ModeResult result = result(null, found, check, null, System.nanoTime() - start);
-        JudgedMode only =
-                withEvidence(new JudgedMode(result, check, null, found.vacuous(), found.hints()), history, model);
+        Found found = asked.transactions().check(model, history, format, models.initial(), options());
+        JudgedMode only = judged(null, found, history, null, System.nanoTime() - start, null);
         List<String> notes = new ArrayList<>(found.notes());
         Recognition bank = models.name() == null && model.equals("bank") ? Recognition.ofBank(history, models) : null;
         if (bank != null) {
@@ -150,15 +139,18 @@ record ModelJudge(
     }
 
     private JudgedMode judge(History history, @Nullable String named, ModelChoice.Chosen chosen) {
-        CheckOptions fitting = asked.options().withModel(chosen.model());
+        CheckOptions fitting = options().withModel(chosen.model());
         Duration maxStaleness = asked.maxStaleness();
         int keys = history.byKey().size();
         CheckResult decided = decide(history, fitting, asked.progress().checking(named, keys));
+        decided = withOwnDoubts(decided, history, named, fitting);
         Verdict verdict = Objects.requireNonNull(decided.verdict());
         asked.progress().doing("measuring");
         ModeConsistency measures = null;
         if (asked.depth() == Depth.MEASURES && Models.register(fitting.model())) {
-            Verdict strict = maxStaleness == null ? verdict : Linearizability.check(history, fitting);
+            Verdict strict = maxStaleness == null && decided.doubt() == null
+                    ? verdict
+                    : Linearizability.check(history, fitting.ignoringDoubts());
             measures = Consistency.measure(named, history, fitting, strict);
         }
         asked.progress().doing("looking for hints");
@@ -168,122 +160,90 @@ record ModelJudge(
                 ? Hints.of(history, chosen, asked.options(), violated)
                 : List.of();
         boolean invariant = Models.invariant(fitting.model());
-        String vacuous = verdict instanceof Verdict.Violated ? null : gap(history, named, fitting);
-        if (verdict instanceof Verdict.Linearizable && vacuous == null && maxStaleness != null) {
-            String tooShort = TimeScale.tooShort(history, maxStaleness);
-            decided = tooShort == null ? decided : CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
-        }
-        for (String warning : warnings(history, fitting, decided.validity())) {
-            decided = decided.withWarning(warning);
+        if (decided.validity() == Validity.VALID) {
+            for (String warning : Linearizability.warnings(history, fitting)) {
+                decided = decided.withWarning(warning);
+            }
         }
         String level = maxStaleness == null ? null : "fresh within " + Durations.text(maxStaleness);
-        Found found = new Found(decided, keys, level, !invariant && level == null, vacuous);
-        CheckResult check = checked(found);
+        Found found = new Found(decided, keys, level, !invariant && level == null, List.of(), hints);
         Expectation expected = run == null || named == null || maxStaleness != null ? null : run.expectation(named);
-        ModeResult result = Judge.measured(result(named, found, check, expected, verdict.nanos()), null, measures);
-        return withEvidence(
-                new JudgedMode(result, check, invariant ? null : history, vacuous, hints),
-                history,
-                fitting.model().name());
+        return judged(named, found, history, expected, verdict.nanos(), measures);
     }
 
-    private JudgedMode withEvidence(JudgedMode mode, History history, String model) {
-        CheckResult check = mode.check();
-        if (check.validity() != Validity.VALID) {
-            return mode;
-        }
-        Evidence evidence = Evidence.of(history, model, asked.models().nilRead());
-        if (!mode.vacuous()) {
-            for (String warning : evidence.warnings()) {
-                check = check.withWarning(warning);
-            }
-            if (run == null && HistoryJudge.isHomeMade(format)) {
-                for (String warning : IgnoredFailures.ofUnexplainedWrites(history)) {
-                    check = check.withWarning(warning);
-                }
-            }
-            if (evidence.discarded() > 0 && HistoryJudge.isHomeMade(format)) {
-                check = check.withWarning("--nil-read any leaves out " + CheckText.count(evidence.discarded(), "read")
-                        + " of nil, which can hide a lost key");
-            }
-        }
-        return new JudgedMode(mode.result(), check, mode.history(), mode.vacuity(), mode.hints(), evidence);
+    /** A run of ours recorded its history itself, so that has no other reading. */
+    private CheckOptions options() {
+        return run == null
+                ? asked.options()
+                : asked.options()
+                        .ignoring(Arrays.stream(Doubt.Kind.values())
+                                .filter(kind -> kind != Doubt.Kind.NOTHING_OBSERVED)
+                                .toArray(Doubt.Kind[]::new));
     }
 
-    /** What the check ignored or assumed, if that could change its result. */
-    private List<String> warnings(History history, CheckOptions fitting, Validity validity) {
-        List<String> warnings = new ArrayList<>();
-        if (validity == Validity.VALID && asked.depth() != Depth.TRIAL) {
-            warnings.addAll(Linearizability.warnings(history, fitting));
-            IntPredicate doubted = run == null && HistoryJudge.isHomeMade(format)
-                    ? IgnoredFailures.failuresOfReadsOnly(history)
-                    : op -> false;
-            boolean takesFields = run == null && HistoryFile.hasNamedFields(format);
-            warnings.addAll(IgnoredFailures.warnings(
-                    history, fitting, doubted, takesFields, (other, brief) -> decide(other, brief, done -> {})));
+    /** Only the command knows that the verdict is about one read mode, and whether the unit of time was stated. */
+    private CheckResult withOwnDoubts(
+            CheckResult decided, History history, @Nullable String named, CheckOptions fitting) {
+        CheckResult result = decided;
+        if (named != null
+                && result.validity() == Validity.VALID
+                && Linearizability.isVacuous(history.select(i -> history.f(i).equals(Operation.READ)), fitting)) {
+            Doubt unread = Doubt.Kind.NOTHING_OBSERVED.ofPass(NOTHING + "no read of this mode completed");
+            result = Doubts.raise(unread, result, fitting);
         }
-        if (validity != Validity.UNKNOWN && asked.maxStaleness() != null) {
-            warnings.addAll(TimeScale.warnings(history));
+        Duration bound = asked.maxStaleness();
+        if (bound == null || result.validity() == Validity.UNKNOWN) {
+            return result;
         }
-        if (validity == Validity.INVALID && asked.depth() != Depth.TRIAL) {
-            warnings.addAll(IgnoredResults.warnings(history, fitting.model()));
+        String tooShort = result.validity() == Validity.VALID ? TimeScale.tooShort(history, bound) : null;
+        if (tooShort != null) {
+            return CheckResult.of(new Verdict.Unknown(tooShort, List.of(), 0));
         }
-        return warnings;
+        Doubt unit = run == null && asked.reading().timeUnit() == null ? TimeScale.doubt(history) : null;
+        return unit == null ? result : Doubts.raise(unit, result, fitting);
     }
 
     private CheckResult decide(History history, CheckOptions fitting, IntConsumer keysDone) {
         if (history.size() == 0) {
-            return CheckResult.of(
-                    new Verdict.Unknown("there is nothing to check: the file holds no operation", List.of(), 0));
+            return CheckResult.of(new Verdict.Unknown(NOTHING + "the file holds no operation", List.of(), 0));
         }
         if (asked.maxStaleness() != null) {
             return BoundedStaleness.check(history, asked.maxStaleness(), fitting);
         }
         return Models.invariant(fitting.model())
                 ? Invariants.check(history, fitting, keysDone)
-                : CheckResult.of(Linearizability.check(history, fitting, keysDone));
-    }
-
-    /** The result, but unknown instead of valid if something had to be observed and nothing was. */
-    private CheckResult checked(Found found) {
-        // The files of Jepsen and other tools keep the verdict that those tools give them.
-        boolean mustObserve = HistoryJudge.isHomeMade(format) || asked.failOnVacuous();
-        if (!mustObserve || found.vacuous() == null || found.check().validity() != Validity.VALID) {
-            return found.check();
-        }
-        Verdict verdict = found.check().verdict();
-        return CheckResult.of(new Verdict.Unknown(
-                "there is nothing to check: " + found.vacuous(), verdict == null ? List.of() : verdict.keys(), 0));
+                : Linearizability.result(history, fitting, keysDone);
     }
 
     /** Without an expectation, a violation fails the check. */
-    private static ModeResult result(
-            @Nullable String named, Found found, CheckResult check, @Nullable Expectation expected, long nanos) {
+    private JudgedMode judged(
+            @Nullable String named,
+            Found found,
+            History history,
+            @Nullable Expectation expected,
+            long nanos,
+            @Nullable ModeConsistency measures) {
+        CheckResult check = found.check();
         String what = named == null ? "the operations" : named + " reads";
         var subject = new ModeResult.Subject(what, "are valid", found.level(), found.linearizability(), false);
         Expectation strict = found.linearizability() ? Expectation.LINEARIZABLE : Expectation.KEPT;
-        return Judge.result(
+        ModeResult result = Judge.result(
                 Objects.requireNonNullElse(named, ""),
                 subject,
                 Objects.requireNonNullElse(expected, strict),
                 check,
-                Judge.size(found.check(), found.keys(), "", nanos));
-    }
-
-    /** Why the history would pass whatever the store did; null if something was observed. */
-    private static @Nullable String gap(History history, @Nullable String named, CheckOptions fitting) {
-        History observers =
-                named == null ? history : history.select(i -> history.f(i).equals(Operation.READ));
-        if (!Linearizability.isVacuous(observers, fitting)) {
-            return null;
-        }
-        if (IntStream.range(0, history.size()).noneMatch(i -> history.outcome(i) == Outcome.OK || history.refused(i))) {
-            return "no operation is known to have happened";
-        }
-        if (!Linearizability.isVacuous(
-                observers, fitting.withModel(Models.withNilRead(NilRead.ABSENT, fitting.model())))) {
-            return "every read returned nil, which says nothing with --nil-read any";
-        }
-        return named == null ? "no read or CAS completed" : "no read of this mode completed";
+                Judge.size(check, found.keys(), "", nanos));
+        Doubt doubt = check.doubt();
+        boolean isVacuous = history.size() == 0 || (doubt != null && doubt.kind() == Doubt.Kind.NOTHING_OBSERVED);
+        boolean hasWitnesses = check.verdict() != null && (found.linearizability() || found.level() != null);
+        return new JudgedMode(
+                Judge.measured(result, null, measures),
+                check,
+                hasWitnesses ? history : null,
+                isVacuous ? check.reason() : null,
+                found.hints(),
+                check.validity() == Validity.VALID
+                        ? Evidence.of(history, asked.models().nilRead())
+                        : null);
     }
 }

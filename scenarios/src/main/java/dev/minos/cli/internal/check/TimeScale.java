@@ -1,9 +1,9 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.checker.Doubt;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import java.time.Duration;
-import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,8 @@ final class TimeScale {
                 : "the history spans " + text(span) + ", which is no longer than the bound" + ADVICE;
     }
 
-    /** A warning if the operations take implausibly little or much time. */
-    static List<String> warnings(History history) {
+    /** Times in another unit than was assumed make the bound too loose or too tight. Null if the latencies are plausible. */
+    static @Nullable Doubt doubt(History history) {
         long[] latencies = IntStream.range(0, history.size())
                 .filter(op -> history.outcome(op) == Outcome.OK && history.invokedNanos(op) >= 0)
                 .mapToLong(op -> history.completedNanos(op) - history.invokedNanos(op))
@@ -38,9 +38,11 @@ final class TimeScale {
                 .sorted()
                 .toArray();
         long median = latencies.length == 0 ? LEAST_NANOS : latencies[latencies.length / 2];
-        return median >= LEAST_NANOS && median <= MOST_NANOS
-                ? List.of()
-                : List.of("the median latency is " + text(median) + ", which is implausible" + ADVICE);
+        String text = "the median latency is " + text(median) + ", which is implausible" + ADVICE;
+        if (median < LEAST_NANOS) {
+            return Doubt.Kind.TIME_UNIT.ofPass(text);
+        }
+        return median > MOST_NANOS ? Doubt.Kind.TIME_UNIT.ofViolation(text) : null;
     }
 
     private static String text(long nanos) {

@@ -1,5 +1,6 @@
 package dev.minos.cli.internal.check;
 
+import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Validity;
 import dev.minos.checker.internal.interpret.InitialOption;
@@ -12,7 +13,6 @@ import dev.minos.checker.txn.IsolationResult;
 import dev.minos.checker.txn.TransactionModel;
 import dev.minos.history.Format;
 import dev.minos.history.History;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,32 +59,31 @@ public record TransactionChoice(List<IsolationLevel> levels, Bank.Options bank) 
     }
 
     ModelJudge.Found check(
-            String model, History history, Format format, @Nullable InitialOption initial, Duration timeout) {
+            String model, History history, Format format, @Nullable InitialOption initial, CheckOptions options) {
         if (model.equals(BANK)) {
-            CheckResult result = Bank.check(history, bank, timeout);
-            boolean alone = result.operations() == 1 && bank.total() == null;
-            return new ModelJudge.Found(
-                    result, 0, null, false, alone ? "one read has no total to be compared with" : null);
+            return new ModelJudge.Found(Bank.check(history, bank, options), 0, null, false, List.of(), List.of());
         }
         TransactionModel kind = Arrays.stream(TransactionModel.values())
                 .filter(each -> each.text().equals(model))
                 .findFirst()
                 .orElseThrow();
-        List<IsolationLevel> wanted = levels.isEmpty() ? List.of(IsolationLevel.STRICT_SERIALIZABLE) : levels;
-        IsolationCheck check = IsolationCheck.of(history, format, kind, wanted, timeout, initial);
+        IsolationLevel strongest =
+                history.hasRealTime() ? IsolationLevel.STRICT_SERIALIZABLE : IsolationLevel.STRONG_SESSION_SERIALIZABLE;
+        List<IsolationLevel> wanted = levels.isEmpty() ? List.of(strongest) : levels;
+        IsolationCheck check = IsolationCheck.of(history, format, kind, wanted, options.timeout(), initial);
         IsolationResult found = check.result();
+        CheckResult result = found.result(options);
         // A violation names only the levels that are refuted.
         List<IsolationLevel> refuted = wanted.stream()
                 .filter(level -> found.validity(level) == Validity.INVALID)
                 .toList();
         List<IsolationLevel> named = refuted.isEmpty() ? wanted : refuted;
         return new ModelJudge.Found(
-                found.resultEvenIfVacuous(),
+                result,
                 found.keys(),
                 named.stream().map(IsolationLevel::text).distinct().collect(Collectors.joining(", ")),
                 false,
-                found.isVacuous() ? "no ok transaction reads" : null,
                 check.notes(),
-                check.hints());
+                result.validity() == Validity.INVALID ? check.hints() : List.of());
     }
 }

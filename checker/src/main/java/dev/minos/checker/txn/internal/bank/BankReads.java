@@ -2,7 +2,6 @@ package dev.minos.checker.txn.internal.bank;
 
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.internal.budget.SearchBudget;
-import dev.minos.checker.internal.model.IgnoredResults;
 import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
@@ -148,7 +147,7 @@ public final class BankReads {
         Object result = history.result(row) == history.argument(row)
                 ? null
                 : history.values().get(history.result(row));
-        return result != null && !(result instanceof Map) && !IgnoredResults.isAcknowledgement(result);
+        return result != null && !(result instanceof Map) && !Responses.isAcknowledgement(result);
     }
 
     /** A warning about the first transfer whose result may be a refusal; null if there is none. */

@@ -53,6 +53,9 @@ public final class Decision {
         long deadlineNanos = System.nanoTime() + (timeout.compareTo(LONGEST) > 0 ? LONGEST : timeout).toNanos();
         Decision decision = new Decision(seen, requested);
         decision.decide(deadlineNanos);
+        decision.verdicts
+                .entrySet()
+                .removeIf(level -> level.getValue() == Validity.VALID && decision.lacksTimes(level.getKey()));
         return decision;
     }
 
@@ -209,7 +212,19 @@ public final class Decision {
                 .orElse(null);
     }
 
+    /** Session order can refute a level that asks for real-time order, but cannot prove it. */
+    private boolean lacksTimes(IsolationLevel level) {
+        return !seen.history().hasRealTime()
+                && (level.implies(IsolationLevel.STRONG_READ_UNCOMMITTED)
+                        || level.implies(IsolationLevel.LINEARIZABLE));
+    }
+
     private String whyUnknown(IsolationLevel level) {
+        if (lacksTimes(level)) {
+            return "the file has no times, so it cannot show that " + level.text()
+                    + " holds; ask for a level with session"
+                    + " order, such as --consistency strong-session-serializable";
+        }
         if (!strongestFirst.contains(level)) {
             return "Minos has no check for " + level.text()
                     + " itself; it proved no stronger level and refuted no weaker one";

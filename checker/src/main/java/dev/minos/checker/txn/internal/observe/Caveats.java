@@ -1,6 +1,6 @@
 package dev.minos.checker.txn.internal.observe;
 
-import dev.minos.checker.internal.model.IgnoredResults;
+import dev.minos.checker.internal.model.Responses;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -38,7 +38,7 @@ public final class Caveats {
                 continue;
             }
             Object result = history.values().get(history.result(row));
-            if (result != null && !IgnoredResults.isAcknowledgement(result) && Steps.of(history, row) != null) {
+            if (result != null && !Responses.isAcknowledgement(result) && Steps.of(history, row) != null) {
                 return "the check ignores a result that is no list of steps and takes the transaction as committed, but "
                         + Names.transaction(history, row) + " returned " + Phrases.shortened(Phrases.value(result))
                         + "; record an aborted transaction as fail";

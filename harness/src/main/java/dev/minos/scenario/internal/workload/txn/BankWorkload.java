@@ -62,7 +62,8 @@ public final class BankWorkload implements WorkloadProvider, Range.Declared {
         Bank.Options options = Bank.Options.defaults();
         return Bank.check(
                 context.claimed().impliesLinearizability() ? own : withoutReadsBeforeOpening(own),
-                context.keys() == 0 ? options : options.withTotal((long) balance * context.keys()));
+                context.keys() == 0 ? options : options.withTotal((long) balance * context.keys()),
+                context.options());
     }
 
     /**

@@ -80,7 +80,7 @@ public final class IsolationWorkload {
         History own = history.select(i -> context.mode().equals(history.mode(i)));
         Duration timeout = context.options().timeout();
         IsolationResult found = Isolation.check(own, model, List.of(level), timeout);
-        CheckResult result = found.result().withDetail(CheckContext.LEVEL, List.of(level.text()));
+        CheckResult result = found.result(context.options()).withDetail(CheckContext.LEVEL, List.of(level.text()));
         if (result.validity() != Validity.VALID || found.validity(IsolationLevel.SERIALIZABLE) != Validity.INVALID) {
             return result;
         }

@@ -1,4 +1,4 @@
-package dev.minos.checker.internal.interpret;
+package dev.minos.checker.internal.doubt;
 
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Histories as they would be had they been recorded differently. Operations keep their numbers and their order. */
-final class Rewrites {
+public final class Rewrites {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,30})(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
 
     private Rewrites() {}
 
     /** With the outcome of some operations unknown. */
-    static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
+    public static History withIndeterminate(List<Operation> operations, Predicate<Operation> which) {
         return rewrite(operations, which, op -> History.NEVER, value -> value);
     }
 
@@ -39,12 +39,12 @@ final class Rewrites {
         return rewrite(operations, op -> false, observedAt, value -> value);
     }
 
-    static History withOneNumberType(List<Operation> operations) {
+    public static History withOneNumberType(List<Operation> operations) {
         return rewrite(operations, op -> false, op -> History.NEVER, Rewrites::oneNumberType);
     }
 
     /** The same value for 7, 7.0 and "7", also inside collections. */
-    static @Nullable Object oneNumberType(@Nullable Object value) {
+    public static @Nullable Object oneNumberType(@Nullable Object value) {
         if (value instanceof Collection<?> elements) {
             Collection<@Nullable Object> same = value instanceof Set ? new HashSet<>() : new ArrayList<>();
             elements.forEach(element -> same.add(oneNumberType(element)));

@@ -1,0 +1,89 @@
+package dev.minos.checker.internal.doubt;
+
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.KeyResult;
+import dev.minos.checker.Models;
+import dev.minos.checker.Validity;
+import dev.minos.checker.Verdict;
+import dev.minos.checker.internal.model.ConfiguredModel;
+import dev.minos.history.History;
+import dev.minos.history.internal.column.EqualTimes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Decides a pass again if the history lacks the order of some clients among equal times; {@link EqualTimes} explains why
+ * it may. The pass stands if it holds with the order of all clients. The order of any one client can prove a violation.
+ */
+final class ClientOrders {
+    private ClientOrders() {}
+
+    static CheckResult decide(Question question) {
+        History history = question.history;
+        EqualTimes ties = history.equalTimes();
+        if (ties == null || ties.dropped().isEmpty() || question.result.validity() != Validity.VALID) {
+            return question.result;
+        }
+        ConfiguredModel<?> model = question.model();
+        boolean perKey = model != null && model.perKey();
+        // An invented order between the clients is quick to check for any model. A search needs none.
+        boolean hasBlocks =
+                question.guarantee == Doubts.Guarantee.LINEARIZABILITY && Models.register(question.options.model());
+        if ((!hasBlocks
+                        && question.check(history.withOrderOf(EqualTimes.EVERY_CLIENT, perKey))
+                                        .validity()
+                                == Validity.VALID)
+                || question.keepsClientOrder(true)) {
+            return question.result;
+        }
+        List<Integer> clients = new ArrayList<>(List.of(EqualTimes.ANY_CLIENT));
+        clients.addAll(ties.dropped());
+        // The weaker checks compare two operations at a time, so the order of one client at a time is enough for them.
+        boolean isProved = question.guarantee == Doubts.Guarantee.WEAKER || question.guarantee == Doubts.Guarantee.BANK;
+        for (int client : clients) {
+            History ordered = history.withOrderOf(client, perKey);
+            Validity validity = question.check(ordered).validity();
+            if (validity == Validity.INVALID) {
+                return renumbered(question.explain(ordered), ordered, history);
+            } else if (validity == Validity.UNKNOWN) {
+                isProved = false;
+                break;
+            }
+        }
+        Doubt doubt = Doubt.Kind.EQUAL_TIMES.ofPass("several clients completed an operation and invoked the next at the"
+                + " same time, and no order was found that keeps the order of them all; record finer times");
+        return isProved || question.keepsClientOrder(false)
+                ? question.result
+                : Doubts.raise(doubt, question.result, question.options);
+    }
+
+    /** The witnesses of the other keys name operations by their numbers, which differ between the two histories. */
+    private static CheckResult renumbered(CheckResult found, History ordered, History history) {
+        if (!(found.verdict() instanceof Verdict.Violated violated)
+                || !found.figures().isEmpty()) {
+            return found;
+        }
+        Map<Integer, Integer> numbers = new HashMap<>();
+        IntStream.range(0, history.size()).forEach(op -> numbers.put(history.index(op), op));
+        List<KeyResult> keys = violated.keys().stream()
+                .map(key -> new KeyResult(
+                        key.key(),
+                        key.decision(),
+                        key.operations(),
+                        key.engine(),
+                        key.nanos(),
+                        key.explainNanos(),
+                        key.reason(),
+                        () -> key.witness().operations().stream()
+                                .map(op -> numbers.getOrDefault(ordered.index(op), op))
+                                .toList(),
+                        key.counterexample(),
+                        key.limit()))
+                .toList();
+        return CheckResult.of(new Verdict.Violated(keys, violated.nanos()));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.minos.checker.internal.doubt;
+
+import static dev.minos.checker.Doubt.Kind.FAILED_OPERATIONS;
+import static dev.minos.checker.Doubt.Kind.FIELDS;
+import static dev.minos.checker.Doubt.Kind.NOTHING_OBSERVED;
+import static dev.minos.checker.Doubt.Kind.OBJECT_IDENTITIES;
+import static dev.minos.checker.Doubt.Kind.TORN_LINE;
+import static dev.minos.checker.Doubt.Kind.UNUSED_RESULTS;
+import static dev.minos.checker.Validity.INVALID;
+import static dev.minos.checker.Validity.VALID;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.Validity;
+import dev.minos.checker.Verdict;
+import dev.minos.history.History;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every check ends here: if another plausible reading of the input would reverse the verdict, the verdict is unknown.
+ * The first doubt counts, so those that an option settles come first. What only a checker's own pass over the history
+ * finds, it raises itself with {@link #raise}.
+ */
+public final class Doubts {
+    /** What is checked. */
+    public enum Guarantee {
+        LINEARIZABILITY,
+        /** A model's invariant, or a staleness bound. */
+        WEAKER,
+        ISOLATION,
+        BANK
+    }
+
+    /** Decides another history, or the same with other options. */
+    public interface Check {
+        CheckResult apply(History history, CheckOptions options);
+
+        /** Whether a search, of a bounded number of steps if it is brief, finds that a pass keeps the order of every client. */
+        default boolean keepsClientOrder(History history, CheckOptions options, Verdict pass, boolean isBrief) {
+            return false;
+        }
+    }
+
+    /** @param finder returns the text of the doubt, or null if there is none */
+    private record Rule(Doubt.Kind kind, Validity about, Function<Question, @Nullable String> finder) {}
+
+    private static final List<Rule> RULES = List.of(
+            new Rule(TORN_LINE, INVALID, TornLines::explain),
+            new Rule(OBJECT_IDENTITIES, INVALID, UnusedEvidence::identities),
+            new Rule(FIELDS, INVALID, FileReadings::reverse),
+            new Rule(FIELDS, INVALID, FileReadings::mergedNames),
+            new Rule(FIELDS, INVALID, Vacuity::noValue),
+            new Rule(UNUSED_RESULTS, INVALID, UnusedResults::refusals),
+            new Rule(FIELDS, VALID, FileReadings::reverse),
+            new Rule(FIELDS, VALID, FileReadings::unexplained),
+            new Rule(FAILED_OPERATIONS, VALID, FailedOperations::responses),
+            new Rule(FAILED_OPERATIONS, VALID, FailedOperations::acknowledgements),
+            new Rule(FAILED_OPERATIONS, VALID, FailedOperations::withheld),
+            new Rule(UNUSED_RESULTS, VALID, UnusedResults::unexplained),
+            new Rule(UNUSED_RESULTS, VALID, UnusedEvidence::foreignRelease),
+            new Rule(UNUSED_RESULTS, VALID, UnusedEvidence::fallingNumbers),
+            new Rule(NOTHING_OBSERVED, VALID, Vacuity::noRead),
+            new Rule(NOTHING_OBSERVED, VALID, Vacuity::noWrite),
+            new Rule(NOTHING_OBSERVED, VALID, Vacuity::noValue));
+
+    private Doubts() {}
+
+    /**
+     * Applies the rules to the result of a history as it was read.
+     *
+     * @param checking how long that result took
+     */
+    public static CheckResult applied(
+            CheckResult asRead,
+            Duration checking,
+            History history,
+            CheckOptions options,
+            Guarantee guarantee,
+            Check check) {
+        Function<CheckResult, Question> about =
+                result -> new Question(history, options, guarantee, check, result, checking);
+        Question question = about.apply(ClientOrders.decide(about.apply(asRead)));
+        for (Rule rule : RULES) {
+            if (rule.about() == question.result.validity()
+                    && !options.ignoredDoubts().contains(rule.kind())) {
+                String text = rule.finder().apply(question);
+                if (text != null) {
+                    return question.result.withDoubt(new Doubt(rule.kind(), rule.about(), text));
+                }
+            }
+        }
+        return question.result;
+    }
+
+    /** A doubt that is ignored, or is about another verdict, is only a warning. */
+    public static CheckResult raise(Doubt doubt, CheckResult result, CheckOptions options) {
+        return doubt.about() == result.validity() && !options.ignoredDoubts().contains(doubt.kind())
+                ? result.withDoubt(doubt)
+                : result.withWarning(doubt.text());
+    }
+}

@@ -1,0 +1,62 @@
+package dev.minos.checker.internal.model;
+
+import dev.minos.checker.Model;
+import dev.minos.checker.internal.model.RegisterModel.Content;
+import dev.minos.history.Operation;
+import dev.minos.history.Outcome;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A register whose updates return the previous value, as those of a map do. A delete may instead return whether there was one.
+ *
+ * @param returning the functions that do so
+ * @param deleteReturnsFlag whether a delete without a result says nothing, because others return true or false
+ */
+public record ReturningRegister(RegisterModel register, Set<String> returning, boolean deleteReturnsFlag)
+        implements Model<Content> {
+    @Override
+    public String name() {
+        return register.name();
+    }
+
+    @Override
+    public Content initial() {
+        return register.initial();
+    }
+
+    @Override
+    public Content state(Object value) {
+        return register.state(value);
+    }
+
+    @Override
+    public @Nullable Content step(Content state, Operation operation) {
+        boolean returns = operation.outcome() == Outcome.OK && returning.contains(operation.f());
+        return returns && !fits(state.value(), operation) ? null : register.step(state, operation);
+    }
+
+    private boolean fits(@Nullable Object previous, Operation update) {
+        Object result = update.result();
+        if (deleteReturnsFlag && update.f().equals(Operation.DELETE)) {
+            return result == null || result.equals(previous != null);
+        }
+        return Objects.equals(previous, result) || (previous == null && "".equals(result));
+    }
+
+    @Override
+    public boolean observes(Operation operation) {
+        return register.observes(operation);
+    }
+
+    @Override
+    public boolean anonymous() {
+        return true;
+    }
+
+    @Override
+    public boolean constrains(Operation failed) {
+        return register.constrains(failed);
+    }
+}
