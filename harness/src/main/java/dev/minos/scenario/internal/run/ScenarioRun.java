@@ -4,6 +4,7 @@ import dev.minos.checker.Engine;
 import dev.minos.fault.CannotInjectException;
 import dev.minos.fault.Cluster;
 import dev.minos.fault.Fault;
+import dev.minos.fault.Need;
 import dev.minos.history.History;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.ModeResult;
@@ -142,6 +143,10 @@ public final class ScenarioRun {
     /** Not API: the same on a leased cluster that expects these companions, whose results follow this scenario's. */
     public List<RunResult> run(List<Companion> companions)
             throws IOException, InterruptedException, CannotInjectException {
+        if (facts.policy().endsBySignal() && facts.scenario().needs().contains(Need.DISK)) {
+            // No cluster can start after the signal.
+            String unused = diskDoubt();
+        }
         List<ScenarioRun> runs = new ArrayList<>(List.of(this));
         companions.forEach(companion -> runs.add(new ScenarioRun(companion, this)));
         List<Observed> observed;
@@ -283,17 +288,18 @@ public final class ScenarioRun {
                 scenario, facts.policy(), observed, circumstances, modes, traffic, state.interrupted(), null);
         RunVerdict verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
         if (verdict.conclusion() == Conclusion.EXPECTED && observed.cluster().hadDiskFault()) {
-            // Only a pass needs the experiment, which may start a cluster. A signal that has ended an endless run does
-            // not stop it.
-            boolean wasStopped = state.interrupted();
-            run = run.withDiskDoubt(setup.systems()
-                    .diskDoubt(scenario, facts.directory().path(), () -> !wasStopped && state.interrupted()));
+            // Only a pass needs the experiment, which may start a cluster.
+            run = run.withDiskDoubt(diskDoubt());
             verdict = Verdicts.of(modes, run.record(RunRules.judge(run)));
         }
         String remark = verdict.conclusion() == Conclusion.EXPECTED
                 ? missedClients(observed)
                 : disks.remark(verdict.sentence());
         return Verdicts.of(verdict.modes(), verdict.recorded().with(Notes.remark(remark)));
+    }
+
+    private @Nullable String diskDoubt() throws IOException, InterruptedException {
+        return setup.systems().diskDoubt(facts.scenario(), facts.directory().path(), state::interrupted);
     }
 
     /** An endless run keeps no history in memory, so its modes have the results of the online check. */
