@@ -88,11 +88,15 @@ final class ArchitectureTest {
             entry(
                     "checker",
                     Set.of(
+                            "checker.internal.dispatch",
                             "checker.internal.doubt",
                             "checker.internal.explain",
                             "checker.internal.interpret",
                             "checker.internal.model",
+                            "checker.internal.normal",
                             "checker.internal.text",
+                            "checker.measure.internal.key",
+                            "checker.measure.internal.metric",
                             "history.internal.column",
                             "history.internal.format",
                             "history.internal.guess")),

@@ -1,5 +1,6 @@
 package dev.minos.checker;
 
+import dev.minos.checker.internal.normal.FailedCas;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

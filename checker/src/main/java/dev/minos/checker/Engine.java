@@ -23,7 +23,7 @@ public enum Engine {
     /** {@link #AUTO}, then Knossos in the remaining time; a key on which they disagree is unknown. */
     BOTH;
 
-    boolean needsKnossos() {
+    public boolean needsKnossos() {
         return this == KNOSSOS || this == BOTH;
     }
 

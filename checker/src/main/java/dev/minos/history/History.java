@@ -5,6 +5,7 @@ import dev.minos.history.internal.column.EqualTimes;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.Origin;
 import dev.minos.history.internal.column.Originals.Part;
+import dev.minos.history.internal.column.Partition;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.minos.history;
 
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.ValueCodec;
 import dev.minos.history.internal.column.ValueTable;
 import dev.minos.history.internal.edn.ValueText;

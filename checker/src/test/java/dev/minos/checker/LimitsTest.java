@@ -17,6 +17,7 @@ import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelMinimizer;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
+import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.normal.Intervals;

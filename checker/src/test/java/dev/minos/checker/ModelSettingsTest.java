@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.checker.measure.Consistency;
-import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.history.internal.column.EdnText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.history.internal.column.EdnText;
+import dev.minos.history.internal.column.Partition;
 import dev.minos.history.internal.column.ValueTable;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.minos.cli;
 
 import dev.minos.checker.Linearizability;
-import dev.minos.cli.internal.check.SampleHistories;
+import dev.minos.cli.check.SampleHistories;
 import dev.minos.kv.client.KvClient;
 import dev.minos.scenario.internal.result.RunVerdict;
 import java.io.BufferedReader;
@@ -54,7 +54,7 @@ final class Rehearsal {
         loadRest(Linearizability.class, "dev/minos/");
         loadRest(KvClient.class, "dev/minos/");
         loadRest(RunVerdict.class, "dev/minos/scenario/internal/result/");
-        loadRest(Main.class, "dev/minos/cli/(internal/check|support|kv)/");
+        loadRest(Main.class, "dev/minos/cli/(check|support|kv)/");
         Main.main(new String[] {"--version"});
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.minos.cli.internal.check.SampleHistories;
+import dev.minos.cli.check.SampleHistories;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.io.PrintWriter;

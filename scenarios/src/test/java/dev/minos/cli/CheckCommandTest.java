@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
-import dev.minos.cli.internal.check.HistoryFiles;
+import dev.minos.cli.check.HistoryFiles;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;

@@ -2,7 +2,7 @@ package dev.minos.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.minos.cli.internal.check.SampleHistories;
+import dev.minos.cli.check.SampleHistories;
 import dev.minos.cli.support.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,5 +1,7 @@
 package dev.minos.checker.measure;
 
+import dev.minos.checker.measure.internal.metric.Losses;
+import dev.minos.checker.measure.internal.metric.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -40,7 +40,7 @@ public final class ReadStaleness {
     /** The {@code staleNanos} of reads of known time, ascending. */
     private final long[] sorted;
 
-    ReadStaleness(StalenessRows rows) {
+    public ReadStaleness(StalenessRows rows) {
         mode = rows.mode();
         size = rows.size();
         StalenessRows.Columns columns = rows.columns();

@@ -1,5 +1,6 @@
 package dev.minos.checker.measure;
 
+import dev.minos.checker.measure.internal.key.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /**

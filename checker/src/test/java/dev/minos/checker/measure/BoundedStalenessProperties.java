@@ -3,9 +3,10 @@ package dev.minos.checker.measure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.checker.BoundedStaleness;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.dispatch.BoundedStaleness;
+import dev.minos.checker.measure.internal.metric.Staleness;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.CheckOptions;
-import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyHistories;
+import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.measure.RandomHistory.Shape;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.metric.LatestVersions;
 import dev.minos.checker.measure.internal.metric.Measures;
-import dev.minos.checker.measure.internal.metric.VersionSearch;
+import dev.minos.checker.measure.internal.metric.RecentVersionSearch;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.ArrayList;
@@ -152,8 +152,8 @@ class ConsistencyProperties {
 
     /** The search is exponential, so a rare history is beyond it. Steps bound it, so that no clock decides. */
     private static void assertSearchFinds(Answer expected, Key key, int versions) {
-        Answer found =
-                VersionSearch.decide(key.h, versions, SearchBudget.unlimited().withSteps(500_000));
+        Answer found = RecentVersionSearch.decide(
+                key.h, versions, SearchBudget.unlimited().withSteps(500_000));
         Statistics.label("search")
                 .collect(found == Answer.UNKNOWN ? "gave up" : "decided")
                 .coverage(searches -> searches.check("decided").percentage(share -> share > 90));

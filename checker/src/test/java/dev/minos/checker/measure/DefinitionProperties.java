@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.measure.RandomHistory.Shape;
-import dev.minos.checker.measure.Sessions.Guarantee;
+import dev.minos.checker.measure.internal.metric.Sessions.Guarantee;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.util.Random;

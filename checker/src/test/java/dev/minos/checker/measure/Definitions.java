@@ -1,6 +1,6 @@
 package dev.minos.checker.measure;
 
-import dev.minos.checker.measure.Sessions.Guarantee;
+import dev.minos.checker.measure.internal.metric.Sessions.Guarantee;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.ArrayList;

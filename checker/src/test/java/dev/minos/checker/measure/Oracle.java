@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Dumb answers for small histories of one key, by trying every order. */
-final class Oracle {
+public final class Oracle {
     private final List<Operation> operations;
     private final BiPredicate<Operation, Operation> before;
     private final Set<List<@Nullable Object>> seen = new HashSet<>();
@@ -22,7 +22,7 @@ final class Oracle {
         this.before = before;
     }
 
-    static boolean linearizable(History history) {
+    public static boolean linearizable(History history) {
         return explained(operations(history), (a, b) -> a.completed() < b.invoked());
     }
 
@@ -38,7 +38,7 @@ final class Oracle {
     }
 
     /** Those that say anything. */
-    static List<Operation> operations(History history) {
+    public static List<Operation> operations(History history) {
         List<Operation> out = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
             Operation op = history.operation(i);

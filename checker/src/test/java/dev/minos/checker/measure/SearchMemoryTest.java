@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.dispatch.KeyHistories;
+import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.metric.Measures;
+import dev.minos.checker.measure.internal.metric.RecentVersionSearch;
 import dev.minos.checker.measure.internal.metric.SequentialSearch;
-import dev.minos.checker.measure.internal.metric.VersionSearch;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import java.lang.management.ManagementFactory;
@@ -26,8 +26,8 @@ class SearchMemoryTest {
     void theVersionSearchGivesUpWhenItsStatesDoNotFit() {
         Key key = concurrentWritesThenReads(7);
 
-        assertEquals(Answer.YES, VersionSearch.decide(key.h, 7, memory(64 * MIB)));
-        assertEquals(Answer.UNKNOWN, VersionSearch.decide(key.h, 7, memory(MIB / 16)));
+        assertEquals(Answer.YES, RecentVersionSearch.decide(key.h, 7, memory(64 * MIB)));
+        assertEquals(Answer.UNKNOWN, RecentVersionSearch.decide(key.h, 7, memory(MIB / 16)));
     }
 
     @Test
@@ -35,7 +35,7 @@ class SearchMemoryTest {
         Key key = concurrentWritesThenReads(40);
 
         long before = allocatedBytes();
-        assertEquals(Answer.UNKNOWN, VersionSearch.decide(key.h, 16, memory(4 * MIB)));
+        assertEquals(Answer.UNKNOWN, RecentVersionSearch.decide(key.h, 16, memory(4 * MIB)));
         assertAllocatedLessThan(8 * MIB, before);
     }
 
@@ -46,7 +46,7 @@ class SearchMemoryTest {
             history.invoke(1, "write", "x", value).ok(1).invoke(2, "read", "x").ok(2, value);
         }
 
-        assertEquals(Answer.YES, VersionSearch.decide(key(history).h, 2, memory(MIB / 16)));
+        assertEquals(Answer.YES, RecentVersionSearch.decide(key(history).h, 2, memory(MIB / 16)));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.minos.checker.txn;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;
 import java.nio.file.Path;

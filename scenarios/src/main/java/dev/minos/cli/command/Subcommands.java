@@ -1,7 +1,7 @@
 package dev.minos.cli.command;
 
-import dev.minos.cli.CheckCommand;
 import dev.minos.cli.bench.BenchCommand;
+import dev.minos.cli.check.CheckCommand;
 import dev.minos.cli.cluster.ClusterCommand;
 import dev.minos.cli.cluster.FaultCommand;
 import dev.minos.cli.kv.KvCommand;

@@ -1,7 +1,7 @@
 package dev.minos.cli.command;
 
-import dev.minos.cli.CheckCommand;
-import dev.minos.cli.internal.check.SampleHistories;
+import dev.minos.cli.check.CheckCommand;
+import dev.minos.cli.check.SampleHistories;
 import dev.minos.cli.support.ExitCode;
 import dev.minos.fault.internal.support.Trees;
 import dev.minos.kv.NodeArchive;

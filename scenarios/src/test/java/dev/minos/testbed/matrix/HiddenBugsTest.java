@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.cli.CheckCommand;
+import dev.minos.cli.check.CheckCommand;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Expectation;
 import dev.minos.scenario.RunResult;

@@ -10,8 +10,8 @@ import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
-import dev.minos.history.Partition;
 import dev.minos.history.Values;
+import dev.minos.history.internal.column.Partition;
 import java.util.Collection;
 
 /** Refuses, before the work begins, an operation that the model does not have, or not with such arguments. */

@@ -11,7 +11,7 @@ import dev.minos.checker.internal.knossos.Knossos;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.history.History;
-import dev.minos.history.Partition;
+import dev.minos.history.internal.column.Partition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

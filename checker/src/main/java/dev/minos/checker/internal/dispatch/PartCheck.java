@@ -10,7 +10,7 @@ import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.history.History;
-import dev.minos.history.Partition;
+import dev.minos.history.internal.column.Partition;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -23,7 +23,7 @@ import dev.minos.checker.internal.normal.Intervals.Update;
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.EarlierReads;
 import dev.minos.history.History;
-import dev.minos.history.Partition;
+import dev.minos.history.internal.column.Partition;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

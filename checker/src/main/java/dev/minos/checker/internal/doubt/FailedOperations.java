@@ -2,12 +2,12 @@ package dev.minos.checker.internal.doubt;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
-import dev.minos.checker.FailedCas;
 import dev.minos.checker.Models;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.ModelInput;
+import dev.minos.checker.internal.normal.FailedCas;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;

@@ -24,7 +24,7 @@ public final class ModelSearch<S> {
     private static final int BASE = 2;
 
     private final ModelHistory h;
-    private final Steps<S> steps;
+    private final Transitions<S> steps;
     private final SearchBudget budget;
     private final IndeterminateCounts usage;
     private final Configurations visited;
@@ -62,7 +62,7 @@ public final class ModelSearch<S> {
         this.ceiling = ceiling;
         this.h = history;
         this.budget = budget;
-        this.steps = new Steps<>(model, history, budget);
+        this.steps = new Transitions<>(model, history, budget);
         this.usage = new IndeterminateCounts(budget);
         this.slot = slots();
         this.classes = classes(new EquivalentOps(model, history));
@@ -281,7 +281,7 @@ public final class ModelSearch<S> {
         long[] required = new long[open.length];
         int count = 0;
         for (int op : open) {
-            if (op >= 0 && !has(op) && steps.next(state, op) != Steps.IMPOSSIBLE && isReady(op, moment)) {
+            if (op >= 0 && !has(op) && steps.next(state, op) != Transitions.IMPOSSIBLE && isReady(op, moment)) {
                 required[count++] = (long) h.completed[op] << 32 | op;
             }
         }
@@ -296,7 +296,7 @@ public final class ModelSearch<S> {
                     && begun(classes[id][member], moment)
                     && isReady(classes[id][member], moment)) {
                 int after = steps.next(state, classes[id][member]);
-                if (after != Steps.IMPOSSIBLE && after != state) {
+                if (after != Transitions.IMPOSSIBLE && after != state) {
                     out[count++] = ~id;
                 }
             }

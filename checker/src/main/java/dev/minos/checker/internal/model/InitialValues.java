@@ -1,7 +1,7 @@
 package dev.minos.checker.internal.model;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.Values;
+import dev.minos.history.internal.column.EdnText;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

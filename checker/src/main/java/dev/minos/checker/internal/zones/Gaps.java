@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * beginning of the next one. Everything else must happen inside gaps.
  */
 final class Gaps {
-    private final Blocks blocks;
+    private final ZoneBlocks blocks;
     private final int moments;
     /** The forward blocks by the beginning of their zones. */
     final int[] forward;
@@ -20,7 +20,7 @@ final class Gaps {
     private final int[] ended;
     private @Nullable Finding contradiction;
 
-    Gaps(Blocks blocks, int moments) {
+    Gaps(ZoneBlocks blocks, int moments) {
         this.blocks = blocks;
         this.moments = moments;
         this.begun = new int[moments + 1];
@@ -38,7 +38,7 @@ final class Gaps {
     /** Sorts the forward blocks by their beginnings, which are different moments; the initial block begins at -1. */
     private int[] sort() {
         int[] startingAt = new int[moments + 1];
-        Arrays.fill(startingAt, Blocks.NONE);
+        Arrays.fill(startingAt, ZoneBlocks.NONE);
         int count = 0;
         for (int block = 0; block < blocks.count; block++) {
             if (blocks.forward(block)) {
@@ -50,7 +50,7 @@ final class Gaps {
         int[] sorted = new int[count];
         int begunSoFar = 0;
         for (int at = 0; at <= moments; at++) {
-            if (startingAt[at] != Blocks.NONE) {
+            if (startingAt[at] != ZoneBlocks.NONE) {
                 sorted[begunSoFar++] = startingAt[at];
             }
             begun[at] = begunSoFar;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * through heaps.
  */
 final class Greedy {
-    private final Blocks blocks;
+    private final ZoneBlocks blocks;
     private final Gaps gaps;
     private final Items items;
     private final int moments;
@@ -48,7 +48,7 @@ final class Greedy {
         }
     }
 
-    private Greedy(KeyHistory history, Blocks blocks, Gaps gaps, Items items) {
+    private Greedy(KeyHistory history, ZoneBlocks blocks, Gaps gaps, Items items) {
         this.blocks = blocks;
         this.gaps = gaps;
         this.items = items;
@@ -66,7 +66,7 @@ final class Greedy {
     }
 
     /** YES with the order of the mutators (not of all operations), or NO. */
-    static Finding schedule(KeyHistory history, Blocks blocks, Gaps gaps, Items items) {
+    static Finding schedule(KeyHistory history, ZoneBlocks blocks, Gaps gaps, Items items) {
         Greedy greedy = new Greedy(history, blocks, gaps, items);
         greedy.fillBuckets();
         Finding failure = greedy.sweep();

@@ -43,7 +43,7 @@ public final class Zones {
         if (obstacle != null) {
             return obstacle;
         }
-        Blocks blocks = new Blocks(h, reduction);
+        ZoneBlocks blocks = new ZoneBlocks(h, reduction);
         if (blocks.contradiction() != null) {
             return blocks.contradiction();
         }
@@ -51,7 +51,7 @@ public final class Zones {
         return gaps.contradiction() != null ? gaps.contradiction() : schedule(blocks, gaps);
     }
 
-    private Finding schedule(Blocks blocks, Gaps gaps) {
+    private Finding schedule(ZoneBlocks blocks, Gaps gaps) {
         Items items = new Items();
         Finding misfit = addBlocks(items, blocks, gaps);
         misfit = misfit != null ? misfit : addSingles(items, gaps);
@@ -86,7 +86,7 @@ public final class Zones {
         return Finding.unknown("the zones cannot decide a CAS mismatch or a conditional delete", mutators);
     }
 
-    private @Nullable Finding addBlocks(Items items, Blocks blocks, Gaps gaps) {
+    private @Nullable Finding addBlocks(Items items, ZoneBlocks blocks, Gaps gaps) {
         for (int block = 0; block < blocks.count; block++) {
             Finding misfit = blocks.forward(block) ? null : gaps.add(items, block);
             if (misfit != null) {
@@ -113,12 +113,12 @@ public final class Zones {
     }
 
     /** An indeterminate "delete if it is x" that could have happened, as an unconditional delete after x's writer. */
-    private void addConditionalDeletes(Items items, Blocks blocks, Gaps gaps) {
+    private void addConditionalDeletes(Items items, ZoneBlocks blocks, Gaps gaps) {
         int[] firstSetter = null;
         for (int op = 0; op < h.size; op++) {
             boolean conditional =
                     h.effect[op] == ABSENT && h.guard[op] == EQUALS && h.guarded[op] != ABSENT && !h.required(op);
-            if (!conditional || blocks.consumer[h.guarded[op]] != Blocks.NONE) {
+            if (!conditional || blocks.consumer[h.guarded[op]] != ZoneBlocks.NONE) {
                 continue;
             }
             firstSetter = firstSetter != null ? firstSetter : firstSetters();

@@ -18,13 +18,13 @@ public final class KeyWindow {
     /** How many of the invocations among {@link #steps} may set a value. */
     private final Map<@Nullable Object, Integer> upcoming = new HashMap<>();
 
-    private @Nullable Frontier frontier;
+    private @Nullable OnlineFrontier frontier;
     private @Nullable String unknown;
     private @Nullable Call impossible;
 
     public KeyWindow(int mostConfigurations, int mostEvents) {
         this.mostEvents = mostEvents;
-        frontier = new Frontier(mostConfigurations, upcoming::containsKey);
+        frontier = new OnlineFrontier(mostConfigurations, upcoming::containsKey);
     }
 
     public void invoke(Call call) {
@@ -59,14 +59,14 @@ public final class KeyWindow {
             while (frontier != null && !steps.isEmpty() && steps.element().call.fate() != Call.Fate.OPEN) {
                 take(steps.remove(), frontier);
             }
-        } catch (Frontier.Overflow overflow) {
+        } catch (OnlineFrontier.Overflow overflow) {
             giveUp(overflow.what());
         } catch (StackOverflowError deep) {
             giveUp("a chain of indeterminate compare-and-sets on one key is too long for the stack");
         }
     }
 
-    private void take(Step step, Frontier possible) {
+    private void take(Step step, OnlineFrontier possible) {
         Call call = step.call;
         if (step.begins && call.maySet()) {
             upcoming.computeIfPresent(call.argument, (value, count) -> count == 1 ? null : count - 1);

@@ -1,6 +1,5 @@
 package dev.minos.history.internal.column;
 
-import dev.minos.history.EdnText;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;

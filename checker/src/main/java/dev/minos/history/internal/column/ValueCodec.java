@@ -1,6 +1,5 @@
 package dev.minos.history.internal.column;
 
-import dev.minos.history.EdnText;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;

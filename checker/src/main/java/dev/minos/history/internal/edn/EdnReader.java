@@ -1,6 +1,6 @@
 package dev.minos.history.internal.edn;
 
-import dev.minos.history.EdnText;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.Limits;
 import dev.minos.history.internal.text.Lookalikes;

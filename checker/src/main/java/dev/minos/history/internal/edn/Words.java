@@ -1,7 +1,7 @@
 package dev.minos.history.internal.edn;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.column.EdnText;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

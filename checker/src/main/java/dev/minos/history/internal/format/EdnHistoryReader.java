@@ -1,10 +1,10 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.Format;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.ScannedInput;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.edn.EdnReader;

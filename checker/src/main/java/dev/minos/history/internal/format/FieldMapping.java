@@ -1,8 +1,8 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions.Keys;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.convention.Functions;

@@ -1,11 +1,11 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.Format;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.ReadOptions;
 import dev.minos.history.Values;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.convention.IndependentValue;

@@ -1,9 +1,9 @@
 package dev.minos.history.internal.format;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.History;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.LineSource;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.column.PackedSteps;
 import dev.minos.history.internal.edn.EdnReader;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.minos.history.EdnText;
 import dev.minos.history.Event;
 import dev.minos.history.Format;
 import dev.minos.history.Histories;
@@ -15,6 +14,7 @@ import dev.minos.history.HistoryFormatException;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.write.EdnWriter;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package dev.minos.scenario.internal.output;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.minos.checker.measure.Evidence;
-import dev.minos.checker.measure.Losses;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
-import dev.minos.checker.measure.Sessions;
 import dev.minos.checker.measure.VersionBounds;
+import dev.minos.checker.measure.internal.key.Evidence;
+import dev.minos.checker.measure.internal.metric.Losses;
+import dev.minos.checker.measure.internal.metric.Sessions;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import dev.minos.checker.Verdict;
 import dev.minos.checker.measure.Consistency;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.measure.ReadStaleness;
-import dev.minos.checker.measure.Staleness;
+import dev.minos.checker.measure.internal.metric.Staleness;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.Check;

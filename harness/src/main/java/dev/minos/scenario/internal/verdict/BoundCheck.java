@@ -1,10 +1,10 @@
 package dev.minos.scenario.internal.verdict;
 
-import dev.minos.checker.BoundedStaleness;
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
 import dev.minos.checker.Engine;
 import dev.minos.checker.Validity;
+import dev.minos.checker.internal.dispatch.BoundedStaleness;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
 import dev.minos.scenario.ModeResult;

@@ -1,7 +1,7 @@
 package dev.minos.report.internal.section;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.minos.checker.measure.Sessions.Guarantee;
+import dev.minos.checker.measure.internal.metric.Sessions.Guarantee;
 import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Timing;
 import dev.minos.report.internal.html.Formats;

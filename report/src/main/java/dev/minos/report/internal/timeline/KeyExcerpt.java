@@ -1,7 +1,7 @@
 package dev.minos.report.internal.timeline;
 
 import dev.minos.history.History;
-import dev.minos.history.Partition;
+import dev.minos.history.internal.column.Partition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -6,7 +6,6 @@ import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.text.Phrases;
-import dev.minos.checker.measure.Evidence;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import java.util.ArrayList;

@@ -8,15 +8,14 @@ import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
 import dev.minos.checker.internal.normal.KeyHistory;
-import dev.minos.checker.measure.Evidence;
-import dev.minos.checker.measure.Losses;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.VersionBounds;
+import dev.minos.checker.measure.internal.key.Evidence;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.PeakMemory;
 import dev.minos.checker.measure.internal.key.Times;
-import dev.minos.history.Partition;
+import dev.minos.history.internal.column.Partition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +96,7 @@ final class KeyMeasurement {
     }
 
     private VersionBounds versions() {
-        int impossible = VersionSearch.impossible(key);
+        int impossible = RecentVersionSearch.impossible(key);
         if (impossible != Key.NONE) {
             String why = key.words(impossible) + " returned a value whose write had not begun";
             return new VersionBounds(VersionBounds.UNBOUNDED, VersionBounds.UNBOUNDED, key.evidence(why, impossible));
@@ -111,7 +110,7 @@ final class KeyMeasurement {
         int atMost = Math.max(known, Math.min(LatestVersions.bound(key), 1 + mutators()));
         int atLeast = known;
         while (atLeast < atMost && atLeast <= MOST_SEARCHED) {
-            Answer enough = VersionSearch.decide(key.h, atLeast, steps());
+            Answer enough = RecentVersionSearch.decide(key.h, atLeast, steps());
             if (enough == Answer.UNKNOWN) {
                 break;
             }

@@ -6,13 +6,12 @@ import static dev.minos.checker.internal.normal.KeyHistory.NEVER;
 
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.ByTime;
-import dev.minos.checker.measure.Evidence;
-import dev.minos.checker.measure.Losses;
+import dev.minos.checker.measure.internal.key.Evidence;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.Versions;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
-import dev.minos.history.Partition;
+import dev.minos.history.internal.column.Partition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntPredicate;

@@ -1,11 +1,10 @@
 package dev.minos.checker.measure.internal.metric;
 
-import dev.minos.checker.measure.Evidence;
-import dev.minos.checker.measure.Losses;
 import dev.minos.checker.measure.Relaxation;
 import dev.minos.checker.measure.Sequential;
 import dev.minos.checker.measure.Sequential.Answer;
 import dev.minos.checker.measure.VersionBounds;
+import dev.minos.checker.measure.internal.key.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /** Common values of the measures, and the measure of two keys together. */

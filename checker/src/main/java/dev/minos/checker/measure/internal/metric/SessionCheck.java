@@ -3,10 +3,10 @@ package dev.minos.checker.measure.internal.metric;
 import static dev.minos.checker.internal.normal.KeyHistory.KEEP;
 
 import dev.minos.checker.internal.normal.KeyHistory;
-import dev.minos.checker.measure.Sessions.Guarantee;
 import dev.minos.checker.measure.internal.key.Key;
 import dev.minos.checker.measure.internal.key.VersionClaims;
 import dev.minos.checker.measure.internal.key.Versions;
+import dev.minos.checker.measure.internal.metric.Sessions.Guarantee;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

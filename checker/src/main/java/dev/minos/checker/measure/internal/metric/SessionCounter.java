@@ -1,9 +1,8 @@
 package dev.minos.checker.measure.internal.metric;
 
-import dev.minos.checker.measure.Evidence;
-import dev.minos.checker.measure.Sessions;
-import dev.minos.checker.measure.Sessions.Guarantee;
-import dev.minos.checker.measure.Sessions.Tally;
+import dev.minos.checker.measure.internal.key.Evidence;
+import dev.minos.checker.measure.internal.metric.Sessions.Guarantee;
+import dev.minos.checker.measure.internal.metric.Sessions.Tally;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

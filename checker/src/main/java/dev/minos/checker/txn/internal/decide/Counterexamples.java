@@ -10,8 +10,8 @@ import dev.minos.checker.txn.internal.graph.CycleSearch;
 import dev.minos.checker.txn.internal.graph.DependencyGraph;
 import dev.minos.checker.txn.internal.graph.Kind;
 import dev.minos.checker.txn.internal.graph.Shape;
-import dev.minos.checker.txn.internal.observe.Finding;
 import dev.minos.checker.txn.internal.observe.Observations;
+import dev.minos.checker.txn.internal.observe.RefutingAnomaly;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,15 +28,15 @@ final class Counterexamples {
 
     /** Its anomaly is made only if it is reported. */
     private record Refutation(List<IsolationLevel> refuted, Supplier<Anomaly> anomaly) {
-        Finding finding() {
-            return new Finding(anomaly.get(), refuted);
+        RefutingAnomaly finding() {
+            return new RefutingAnomaly(anomaly.get(), refuted);
         }
     }
 
     private final Observations seen;
     private final DependencyGraph graph;
     private final List<IsolationLevel> requested;
-    private final List<Finding> listed = new ArrayList<>();
+    private final List<RefutingAnomaly> listed = new ArrayList<>();
 
     /** What the searches found, by the level that each refuted. */
     private final Map<IsolationLevel, Refutation> searched = new EnumMap<>(IsolationLevel.class);
@@ -57,7 +57,7 @@ final class Counterexamples {
                 criterion.level(),
                 new Refutation(
                         refutedByInference(criterion),
-                        () -> inferred(criterion, Proof.of(seen, criterion.level(), best, preferred))));
+                        () -> inferred(criterion, CycleProof.of(seen, criterion.level(), best, preferred))));
     }
 
     /** Keeps the cycle that refutes read atomic or causal consistency. */
@@ -65,10 +65,11 @@ final class Counterexamples {
         Comparator<Cycle> preferred =
                 Comparator.comparing((Cycle each) -> !each.has(Kind.RW)).thenComparing(Cycle::length);
         searched.put(
-                level, new Refutation(List.of(level), () -> invisible(level, Proof.of(seen, level, cycle, preferred))));
+                level,
+                new Refutation(List.of(level), () -> invisible(level, CycleProof.of(seen, level, cycle, preferred))));
     }
 
-    private Anomaly invisible(IsolationLevel level, Proof proof) {
+    private Anomaly invisible(IsolationLevel level, CycleProof proof) {
         if (level == IsolationLevel.READ_ATOMIC) {
             return worded("fractured-read", proof, "are not atomic: one saw only a part of the other's writes");
         }
@@ -79,12 +80,12 @@ final class Counterexamples {
                 "violate causality: a read misses a write in its past" + given(time));
     }
 
-    private Anomaly worded(String name, Proof proof, String predicate) {
+    private Anomaly worded(String name, CycleProof proof, String predicate) {
         return new Sentences(proof.part(), seen.history()).anomaly(name, proof.links(), predicate);
     }
 
     /** Call once, after all searches. */
-    List<Finding> list() {
+    List<RefutingAnomaly> list() {
         seen.findings().stream()
                 .filter(finding -> requested.stream().anyMatch(finding::refutes))
                 .forEach(listed::add);
@@ -142,7 +143,7 @@ final class Counterexamples {
         return criterion.time() == Time.REALTIME && !seen.history().hasRealTime() ? Time.PROCESS : criterion.time();
     }
 
-    private Finding any(Criterion criterion) {
+    private RefutingAnomaly any(Criterion criterion) {
         Cycle cycle = null;
         if (criterion.hasAntiDependencies()) {
             cycle = anyOf(criterion, criterion.cycles() == Cycles.ALL ? Shape.ANY_WITH_RW : Shape.ANY_NONADJACENT);
@@ -153,7 +154,7 @@ final class Counterexamples {
         }
         return seen.areLists() || cycle.has(Kind.RW) || !cycle.has(Kind.WW)
                 ? finding(cycle)
-                : new Finding(inferred(criterion, Proof.of(seen, cycle)), refutedByInference(criterion));
+                : new RefutingAnomaly(inferred(criterion, CycleProof.of(seen, cycle)), refutedByInference(criterion));
     }
 
     private @Nullable Cycle anyOf(Criterion criterion, Shape shape) {
@@ -161,7 +162,7 @@ final class Counterexamples {
     }
 
     /** A cycle with inferred edges refutes only the level that they were inferred for, so its name must not claim more. */
-    private Anomaly inferred(Criterion criterion, Proof proof) {
+    private Anomaly inferred(Criterion criterion, CycleProof proof) {
         return proof.shape().cycles() == criterion.cycles()
                 ? named(proof, timeOf(criterion))
                 : worded(
@@ -177,11 +178,12 @@ final class Counterexamples {
                 : List.of(criterion.level());
     }
 
-    private Finding finding(Cycle cycle) {
-        return new Finding(named(Proof.of(seen, cycle), cycle.time()), refutedBy(cycle.shape(), cycle.time()));
+    private RefutingAnomaly finding(Cycle cycle) {
+        return new RefutingAnomaly(
+                named(CycleProof.of(seen, cycle), cycle.time()), refutedBy(cycle.shape(), cycle.time()));
     }
 
-    private Anomaly named(Proof proof, Time time) {
+    private Anomaly named(CycleProof proof, Time time) {
         Shape shape = proof.shape();
         String kind = switch (shape) {
             case G0 -> "of overwrites (ww)";

@@ -8,8 +8,8 @@ import dev.minos.checker.txn.internal.graph.Criterion.Cycles;
 import dev.minos.checker.txn.internal.graph.Cycle;
 import dev.minos.checker.txn.internal.graph.DependencyGraph;
 import dev.minos.checker.txn.internal.graph.View;
-import dev.minos.checker.txn.internal.observe.Finding;
 import dev.minos.checker.txn.internal.observe.Observations;
+import dev.minos.checker.txn.internal.observe.RefutingAnomaly;
 import dev.minos.checker.txn.internal.search.Effort;
 import dev.minos.checker.txn.internal.search.SessionCausality;
 import dev.minos.checker.txn.internal.search.VersionSearch;
@@ -39,7 +39,7 @@ public final class Decision {
     private final Map<IsolationLevel, Validity> verdicts = new EnumMap<>(IsolationLevel.class);
     private final DependencyGraph graph;
     private final Counterexamples counterexamples;
-    private List<Finding> findings = List.of();
+    private List<RefutingAnomaly> findings = List.of();
 
     private Decision(Observations seen, List<IsolationLevel> requested) {
         this.seen = seen;
@@ -194,7 +194,7 @@ public final class Decision {
 
     /** The anomalies that the requested levels forbid. */
     public List<Anomaly> anomalies() {
-        return findings.stream().map(Finding::anomaly).toList();
+        return findings.stream().map(RefutingAnomaly::anomaly).toList();
     }
 
     /** Why the requested levels together are unknown; null if one is refuted or all hold. */

@@ -3,7 +3,7 @@ package dev.minos.checker.txn.internal.decide;
 import dev.minos.checker.Anomaly;
 import dev.minos.checker.Anomaly.Evidence;
 import dev.minos.checker.txn.internal.graph.Kind;
-import dev.minos.checker.txn.internal.observe.Names;
+import dev.minos.checker.txn.internal.observe.Mentions;
 import dev.minos.checker.txn.internal.observe.Observations;
 import dev.minos.checker.txn.internal.observe.Phrase;
 import dev.minos.checker.txn.internal.observe.Read;
@@ -32,7 +32,7 @@ final class Sentences {
     private final History history;
     private final Writes writes;
     private final Reads reads;
-    private final Names names;
+    private final Mentions names;
     private final List<Evidence> facts = new ArrayList<>();
     private final Set<Object> stated = new HashSet<>();
 
@@ -187,7 +187,7 @@ final class Sentences {
                         && whole.invoked(row) < history.invoked(link.to()))
                 .max()
                 .orElseThrow();
-        Phrase before = Names.transaction(whole, previous);
+        Phrase before = Mentions.transaction(whole, previous);
         Phrase ran = Phrase.of(
                 "the file lacks invocations, but process %s ran %s before %s",
                 whole.process(previous), before, names.transaction(link.to()));

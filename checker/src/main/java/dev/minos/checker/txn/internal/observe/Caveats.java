@@ -24,7 +24,7 @@ public final class Caveats {
         int change = Steps.firstChange(history, rows[0]);
         return "the steps of %s differ between its invocation, %s, and its completion, %s%s; the completion was checked"
                 .formatted(
-                        Names.transaction(history, rows[0]),
+                        Mentions.transaction(history, rows[0]),
                         quoted(history, history.argument(rows[0]), change),
                         quoted(history, history.result(rows[0]), change),
                         rows.length == 1 ? "" : " (the first of " + rows.length + " such transactions)");
@@ -40,7 +40,7 @@ public final class Caveats {
             Object result = history.values().get(history.result(row));
             if (result != null && !Responses.isAcknowledgement(result) && Steps.of(history, row) != null) {
                 return "the check ignores a result that is no list of steps and takes the transaction as committed, but "
-                        + Names.transaction(history, row) + " returned " + Phrases.shortened(Phrases.value(result))
+                        + Mentions.transaction(history, row) + " returned " + Phrases.shortened(Phrases.value(result))
                         + "; record an aborted transaction as fail";
             }
         }

@@ -26,19 +26,19 @@ final class DirectAnomalies {
 
     private final Symbols symbols;
     private final Writes writes;
-    private final Names names;
-    private final List<Finding> found = new ArrayList<>();
+    private final Mentions names;
+    private final List<RefutingAnomaly> found = new ArrayList<>();
     private final Map<String, Integer> counts = new HashMap<>();
     private @Nullable String firstMissedOwnWrite;
     private int missedOwnWrites;
 
-    DirectAnomalies(Symbols symbols, Writes writes, Names names) {
+    DirectAnomalies(Symbols symbols, Writes writes, Mentions names) {
         this.symbols = symbols;
         this.writes = writes;
         this.names = names;
     }
 
-    List<Finding> all() {
+    List<RefutingAnomaly> all() {
         return List.copyOf(found);
     }
 
@@ -217,7 +217,7 @@ final class DirectAnomalies {
 
     private void add(String name, String description, Stream<Phrase> facts, IsolationLevel... refuted) {
         Anomaly anomaly = new Anomaly(name, description, facts.map(Phrase::fact).toList());
-        found.add(new Finding(anomaly, List.of(refuted)));
+        found.add(new RefutingAnomaly(anomaly, List.of(refuted)));
     }
 
     private Phrase reader(Read read) {

@@ -33,7 +33,7 @@ final class ListScan extends ReadScan {
 
     private long[] list = new long[16];
 
-    ListScan(History history, Symbols symbols, Writes writes, Names names) {
+    ListScan(History history, Symbols symbols, Writes writes, Mentions names) {
         super(history, symbols, writes, names);
         longest = new LongestReads(history, symbols, writes, anomalies);
         foreignLength = new int[symbols.keys()];

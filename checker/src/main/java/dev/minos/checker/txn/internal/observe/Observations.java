@@ -18,14 +18,14 @@ public final class Observations {
     private final TransactionModel model;
     private final Writes writes;
     private final Reads reads;
-    private final Names names;
+    private final Mentions names;
     private final BitSet committed;
     private final int[] next;
     private final BitSet open = new BitSet();
     private final Groups openByKey;
     private final Groups readsByVersion;
     private final int[] byCompletion;
-    private final List<Finding> findings;
+    private final List<RefutingAnomaly> findings;
     private final Map<String, Integer> counts;
     private final @Nullable String ownWriteWarning;
     private final @Nullable Read[] longestReads;
@@ -34,7 +34,7 @@ public final class Observations {
     private final boolean hasReads;
     private final boolean coherent;
 
-    private Observations(TransactionModel model, ReadScan scan, Names names) {
+    private Observations(TransactionModel model, ReadScan scan, Mentions names) {
         this.model = model;
         this.names = names;
         history = scan.history;
@@ -74,7 +74,7 @@ public final class Observations {
             SearchBudget budget) {
         Symbols symbols = new Symbols(initial);
         Writes writes = new Writes(history, model, symbols);
-        Names names = new Names(history, model, symbols, writes);
+        Mentions names = new Mentions(history, model, symbols, writes);
         ReadScan scan = model == TransactionModel.LIST_APPEND
                 ? new ListScan(history, symbols, writes, names)
                 : new RegisterScan(history, symbols, writes, names);
@@ -117,12 +117,12 @@ public final class Observations {
         return reads;
     }
 
-    public Names names() {
+    public Mentions names() {
         return names;
     }
 
     /** The anomalies that need no graph. */
-    public List<Finding> findings() {
+    public List<RefutingAnomaly> findings() {
         return findings;
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /**
  * Words about a history, with the operations and steps that they name. A statement that is put together from phrases of
- * {@link Names} therefore cites all that it mentions.
+ * {@link Mentions} therefore cites all that it mentions.
  */
 public record Phrase(String text, List<Integer> operations, List<Step> steps) {
     /** @param parts phrases, or anything that cites nothing */

@@ -37,7 +37,7 @@ abstract sealed class ReadScan permits ListScan, RegisterScan {
     /** The place of the current step in its transaction. */
     int position;
 
-    ReadScan(History history, Symbols symbols, Writes writes, Names names) {
+    ReadScan(History history, Symbols symbols, Writes writes, Mentions names) {
         this.history = history;
         this.symbols = symbols;
         this.writes = writes;

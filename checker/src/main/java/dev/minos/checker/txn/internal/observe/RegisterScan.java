@@ -18,7 +18,7 @@ final class RegisterScan extends ReadScan {
     private final long[] initial;
     private final BitSet linked = new BitSet();
 
-    RegisterScan(History history, Symbols symbols, Writes writes, Names names) {
+    RegisterScan(History history, Symbols symbols, Writes writes, Mentions names) {
         super(history, symbols, writes, names);
         lastReadAt = new int[symbols.keys()];
         lastRead = new long[symbols.keys()];

@@ -1,0 +1,442 @@
+package dev.minos.cli.check;
+
+import dev.minos.checker.CheckOptions;
+import dev.minos.checker.Doubt;
+import dev.minos.checker.Engine;
+import dev.minos.checker.NilRead;
+import dev.minos.checker.internal.interpret.InitialOption;
+import dev.minos.checker.internal.interpret.ModelChoice;
+import dev.minos.checker.internal.interpret.ModelNames;
+import dev.minos.checker.internal.normal.FailedCas;
+import dev.minos.checker.txn.Bank;
+import dev.minos.checker.txn.IsolationLevel;
+import dev.minos.cli.check.HistoryJudge.Depth;
+import dev.minos.cli.support.ExitCode;
+import dev.minos.cli.support.OptionValues;
+import dev.minos.cli.support.Terminal;
+import dev.minos.cli.support.UnreadableInputException;
+import dev.minos.cli.support.UsageException;
+import dev.minos.history.Format;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.format.FieldRule;
+import dev.minos.scenario.internal.result.AnomalyText;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.yaml.YamlMap;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code minos check}: checks recorded histories, from Minos and from other tools. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Check recorded histories for linearizability or transaction isolation.",
+        abbreviateSynopsis = true,
+        footer = {
+            "",
+            "Examples:",
+            "  minos check history.edn",
+            "  minos check --report report.html --measure history.jsonl",
+            "  minos check --model list-append --consistency serializable history.edn",
+            "  minos check --mode default --max-staleness 2s runs/latest",
+            "",
+            "Exit codes: 0 linearizable, or as the run expected; 1 violated; 2 unknown; 3 the",
+            "run's testbed failed; 64 usage error; 65 unreadable input."
+        })
+public final class CheckCommand implements Callable<Integer> {
+    private static final int FILES_NAMED = 20;
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "PATH",
+            arity = "1..*",
+            description = "A history, a directory with histories (a run, a suite, the store of Jepsen or Maelstrom),"
+                    + " or - for standard input. Formats: docs/reference/history-format.md.")
+    private List<Path> paths = List.of();
+
+    @Option(
+            names = "--model",
+            paramLabel = "M",
+            description =
+                    "Model: kv, register, cas-register, kv-append, mutex, counter, set, queue or multi-register; or the"
+                            + " weaker total-queue, set-full, set-final, counter-bounds, counter-final, unique-ids"
+                            + " or kafka (docs/reference/invariants.md)."
+                            + " For transactions: list-append, rw-register or bank."
+                            + " Or your own model's class, on MINOS_CLASSPATH (docs/guides/write-a-model.md)."
+                            + " Default: recognized from the operations, otherwise kv.")
+    private @Nullable String model;
+
+    @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            split = ",",
+            description =
+                    "Isolation levels that transactions must satisfy, by Elle's names, such as read-committed,"
+                            + " snapshot-isolation or serializable. Default: strict-serializable, or strong-session-serializable for a format without times.")
+    private List<String> consistency = new ArrayList<>();
+
+    @Option(
+            names = "--total",
+            paramLabel = "N",
+            description = "Sum of all balances of a bank. Default: the initial sum, as far as the reads show it.")
+    private @Nullable Long total;
+
+    @Option(names = "--negative-balances", description = "Allow negative balances in a bank.")
+    private boolean negativeBalances;
+
+    @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
+            description =
+                    "Initial value of every key as JSON (0, '\"text\"', '[1,2]' for a set or queue), or values by key"
+                            + " ('{\"x\":0,\"y\":1}'). Default: absent, zero or empty.")
+    private @Nullable String initial;
+
+    @Option(
+            names = "--nil-read",
+            paramLabel = "absent|any",
+            description = "Meaning of a read that returned nil: the key was absent, or any value, as in Knossos."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private String nilRead = "absent";
+
+    @Option(
+            names = "--ignore-doubt",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Keep the verdict although this doubt could reverse it. An unknown verdict names its doubt"
+                    + " (docs/reference/history-format.md).")
+    private List<String> ignoredDoubts = new ArrayList<>();
+
+    @Option(names = "--fail-on-vacuous", description = "Exit 2 (unknown) if nothing was observed. This is the default.")
+    private boolean failOnVacuous;
+
+    @Option(names = "--independent", description = "Read values as Jepsen's [key value] tuples.")
+    private boolean independent;
+
+    @Option(
+            names = "--single-key",
+            description = "Ignore :key and key fields: all operations are on one object, as in Knossos.")
+    private boolean singleKey;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "M",
+            description = "Read mode to check. Default: every mode, each separately.")
+    private @Nullable String mode;
+
+    @Option(
+            names = "--max-staleness",
+            paramLabel = "TIME",
+            description = "Check bounded staleness instead of linearizability: no read may return a value that was"
+                    + " overwritten more than TIME before the read began. Needs registers and timestamps.")
+    private @Nullable String maxStaleness;
+
+    @Option(
+            names = "--time-unit",
+            paramLabel = "ns|us|ms|s",
+            description =
+                    "Unit of times that are bare numbers. Default: ns for events; for rows, the unit in the header.")
+    private @Nullable String timeUnit;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "E",
+            description = "Engine: auto, zones, versions, search, knossos, both (auto, and Knossos as a second opinion)"
+                    + " or all. Default: ${DEFAULT-VALUE}.")
+    private String engine = "auto";
+
+    @Option(
+            names = "--format",
+            paramLabel = "F",
+            description =
+                    "File format: auto, jsonl, json, csv, jepsen-edn, jepsen-log, jepsen-txt, porcupine-kv or plume."
+                            + " Default: ${DEFAULT-VALUE}.")
+    private String format = "auto";
+
+    @Option(
+            names = "--field",
+            paramLabel = "MEANING=FIELD",
+            split = ",",
+            description = "Meaning of a field of the file, such as key=input.name, info=gave_up, absent=found:false,"
+                    + " read=op:0 or order=time (docs/reference/history-format.md).")
+    private List<String> fields = new ArrayList<>();
+
+    @Option(
+            names = "--join",
+            description =
+                    "Check all files as one history, such as one file for each client. Their times give the order.")
+    private boolean join;
+
+    @Option(
+            names = "--failed-cas",
+            paramLabel = "observe|ignore",
+            description = "Treat every failed CAS as an observation (observe) or none (ignore)."
+                    + " Default: only those that report a mismatch.")
+    private @Nullable String failedCas;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description =
+                    "Time limit for each verdict; keys not decided by then are unknown. Default: ${DEFAULT-VALUE}.")
+    private String timeout = "60s";
+
+    @Option(
+            names = "--exhaustive",
+            description =
+                    "Decide every key within --timeout. Default: once a key is violated, the other keys get one more second.")
+    private boolean exhaustive;
+
+    @Option(
+            names = "--measure",
+            description = "Measure how far each mode is from linearizable: staleness, delta, gamma, k, sequential"
+                    + " consistency, session guarantees, writes never seen (docs/design/measures.md; register models)."
+                    + " Implies --exhaustive.")
+    private boolean measure;
+
+    @Option(names = "--witness", description = "Print a linearization of each linearizable key.")
+    private boolean witness;
+
+    @Option(names = "--json", description = "Print one JSON object per file.")
+    private boolean json;
+
+    @Option(
+            names = "--report",
+            paramLabel = "FILE.html",
+            description = "Write one HTML page with the verdict of every history and its counterexamples.")
+    private @Nullable Path report;
+
+    @Option(
+            names = "--bench",
+            paramLabel = "N",
+            arity = "0..1",
+            fallbackValue = "5",
+            defaultValue = "0",
+            description = "Time reading, deciding and explaining N times and print the medians. Knossos is timed"
+                    + " too if it is installed. Default for N: 5.")
+    private int bench;
+
+    @Option(
+            names = "--peer",
+            paramLabel = "COMMAND",
+            description = "Command of another checker to time with --bench; {file} is replaced by the history.")
+    private @Nullable String peer;
+
+    @Override
+    public Integer call() throws IOException {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        PrintWriter out = line.getOut();
+        PrintWriter err = line.getErr();
+        boolean showsProgress =
+                !json && bench == 0 && Terminal.standardOutput(out).rewritable();
+        try (CheckProgress progress = showsProgress ? CheckProgress.on(out) : CheckProgress.none()) {
+            HistoryJudge judge = judge(progress);
+            List<Path> left = new ArrayList<>();
+            List<Path> files = files(left);
+            if (join && (bench > 0 || !files.stream().allMatch(Files::isRegularFile))) {
+                throw usage("--join needs regular files, and excludes --bench.");
+            }
+            if (bench > 0) {
+                return bench(judge, files, out);
+            }
+            if (peer != null) {
+                throw usage("--peer needs --bench.");
+            }
+            CheckSession.Output output = new CheckSession.Output(out, err, json, witness);
+            List<String> skipped = skipped(files);
+            CheckReport page = report == null ? null : new CheckReport(report, files, skipped);
+            CheckSession session = new CheckSession(judge, output, page);
+            int code = join
+                    ? session.runJoined(
+                            files.stream().map(Path::normalize).distinct().toList())
+                    : session.run(files);
+            skipped.forEach((json ? err : out)::println);
+            left.removeAll(files);
+            if (!left.isEmpty()) {
+                String names = AnomalyText.first(left.stream(), FILES_NAMED);
+                (json ? err : out)
+                        .println("warning: not joined, since they are not named like the histories: " + names);
+            }
+            return code;
+        }
+    }
+
+    /** A line for each scenario that was left out by a suite in or below the named directories. */
+    private List<String> skipped(List<Path> files) throws IOException {
+        Set<String> lines = new LinkedHashSet<>();
+        Set<Path> seen = new LinkedHashSet<>();
+        for (Path file : files) {
+            Path suite = file.getParent() == null ? null : file.getParent().getParent();
+            if (suite != null && seen.add(suite) && paths.stream().anyMatch(suite::startsWith)) {
+                RecordedRun.skippedIn(suite)
+                        .forEach(one -> lines.add(AnomalyText.plain(one.getKey() + " skipped: " + one.getValue())));
+            }
+        }
+        return List.copyOf(lines);
+    }
+
+    private int bench(HistoryJudge judge, List<Path> files, PrintWriter out) throws IOException {
+        if (!consistency.isEmpty()
+                || maxStaleness != null
+                || (model != null && TransactionChoice.MODELS.contains(model))) {
+            throw usage("--bench times only checks of linearizability.");
+        }
+        if (report != null) {
+            throw usage("--report and --bench exclude each other.");
+        }
+        try {
+            new CheckBench(judge, bench, peer == null ? null : new PeerCommand(peer), timeout(), out).run(files);
+            return ExitCode.AS_EXPECTED;
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private HistoryJudge judge(CheckProgress progress) {
+        try {
+            ReadOptions reading =
+                    new ReadOptions(null, ReadOptions.Keys.NONE, timeUnit == null ? null : unit(timeUnit));
+            reading = format.equals("auto") ? reading : reading.as(Format.of(format));
+            if (independent && singleKey) {
+                throw new IllegalArgumentException("--independent and --single-key exclude each other.");
+            }
+            reading = independent ? reading.independent() : singleKey ? reading.singleKey() : reading;
+            requireKnownModel();
+            for (String field : fields) {
+                FieldRule.parse(field);
+            }
+            CheckOptions options = CheckOptions.defaults()
+                    .withEngine(Engine.named(engine))
+                    .withFailedCas(failedCas())
+                    .ignoring(ignoredDoubts.stream()
+                            .map(Doubt.Kind::named)
+                            .filter(kind -> !failOnVacuous || kind != Doubt.Kind.NOTHING_OBSERVED)
+                            .toArray(Doubt.Kind[]::new))
+                    .withTimeout(timeout())
+                    .withGracePeriod(exhaustive || measure ? null : GRACE_PERIOD);
+            return new HistoryJudge(
+                    reading,
+                    fields,
+                    new ModelChoice(model, initial == null ? null : InitialOption.parse(initial), nilRead()),
+                    new TransactionChoice(
+                            consistency.stream().map(IsolationLevel::named).toList(),
+                            new Bank.Options(total, negativeBalances)),
+                    options,
+                    mode,
+                    maxStaleness(),
+                    measure ? Depth.MEASURES : Depth.VERDICT,
+                    progress);
+        } catch (IllegalArgumentException | UsageException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void requireKnownModel() {
+        if (model == null || TransactionChoice.MODELS.contains(model)) {
+            return;
+        }
+        ModelNames.resolve(model, " (for transactions: " + String.join(", ", TransactionChoice.MODELS) + ")");
+    }
+
+    private static TimeUnit unit(String name) {
+        return switch (name) {
+            case "ns" -> TimeUnit.NANOSECONDS;
+            case "us" -> TimeUnit.MICROSECONDS;
+            case "ms" -> TimeUnit.MILLISECONDS;
+            case "s" -> TimeUnit.SECONDS;
+            default -> throw new IllegalArgumentException("--time-unit is '" + name + "', expected ns, us, ms or s.");
+        };
+    }
+
+    private NilRead nilRead() {
+        return switch (nilRead) {
+            case "absent" -> NilRead.ABSENT;
+            case "any" -> NilRead.ANY;
+            default -> throw new IllegalArgumentException("--nil-read is '" + nilRead + "', expected absent or any.");
+        };
+    }
+
+    /** @param left receives the files of directories that are not joined */
+    private List<Path> files(List<Path> left) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path path : paths) {
+            if (path.toString().isEmpty()) {
+                throw usage("The path is empty; name a history or a directory.");
+            }
+            if (path.equals(HistoryFiles.STANDARD_INPUT)) {
+                if (bench > 0 || files.contains(path)) {
+                    throw usage("Standard input can be read only once; save the history in a file.");
+                }
+            } else if (!Files.exists(path)) {
+                throw usage("There is no file " + path + ".");
+            }
+            List<Path> found = found(path);
+            if (found.isEmpty()) {
+                throw usage("There is no history in " + path + ".");
+            }
+            HistoryFiles.Clients clients =
+                    join ? HistoryFiles.Clients.in(path, found) : new HistoryFiles.Clients(found, List.of());
+            files.addAll(clients.files());
+            left.addAll(clients.others());
+        }
+        return files;
+    }
+
+    private static List<Path> found(Path path) {
+        try {
+            return HistoryFiles.in(path);
+        } catch (IOException e) {
+            throw new UnreadableInputException("cannot look for histories in " + path + ": " + e);
+        }
+    }
+
+    private FailedCas failedCas() {
+        if (failedCas == null) {
+            return FailedCas.MISMATCH;
+        }
+        return switch (failedCas) {
+            case "observe" -> FailedCas.OBSERVE;
+            case "ignore" -> FailedCas.IGNORE;
+            default ->
+                throw new IllegalArgumentException("--failed-cas is '" + failedCas + "', expected observe or ignore.");
+        };
+    }
+
+    private @Nullable Duration maxStaleness() {
+        Duration bound = maxStaleness == null ? null : YamlMap.parseDuration(maxStaleness);
+        if (maxStaleness != null && bound == null) {
+            throw new IllegalArgumentException(
+                    "--max-staleness is '" + maxStaleness + "', expected a time such as 500ms or 3s.");
+        }
+        return bound;
+    }
+
+    private Duration timeout() {
+        return OptionValues.duration("--timeout", timeout);
+    }
+
+    private RuntimeException usage(String sentence) {
+        return new ParameterException(Objects.requireNonNull(spec).commandLine(), sentence);
+    }
+}
