@@ -78,7 +78,7 @@ final class SearchVerdict {
     /** Why too little was tested; null if it was enough. */
     private @Nullable String shortfall() {
         if (search.passed() > 0 && search.situations().isEmpty()) {
-            return "no fault took effect in " + count(search.episodes(), "episode");
+            return "no episode in which a fault took effect had a verdict";
         }
         // Any episode that has failed is of a known finding. It counts neither for the search nor against it.
         String others =
