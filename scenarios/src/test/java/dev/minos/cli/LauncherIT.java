@@ -43,6 +43,8 @@ final class LauncherIT {
         mac.write("my history.edn", """
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 0, :type :ok, :f :write, :value 1}
+                {:process 0, :type :invoke, :f :read, :value nil}
+                {:process 0, :type :ok, :f :read, :value 1}
                 """);
     }
 

@@ -15,9 +15,9 @@ import picocli.CommandLine;
 final class LinuxCommandsTest {
     /** These use neither /proc, nor a native library, nor a program that only Linux has. */
     private static final String NEED_ONLY_JAVA = """
-            check, report, serve, init, init system, init scenario, list, list scenarios, list systems, list workloads,
-            kv, kv get, kv put, kv delete, kv cas, kv list, kv watch, kv txn, kv elect, kv export, kv import, kv backup,
-            kv lease, kv lease grant, kv lease keep-alive, kv lease show, kv lease revoke, kv members""";
+            check, report, serve, init, init system, init scenario, list, list scenarios, list suites, list systems,
+            list workloads, kv, kv get, kv put, kv delete, kv cas, kv list, kv watch, kv txn, kv elect, kv export, kv import,
+            kv backup, kv lease, kv lease grant, kv lease keep-alive, kv lease show, kv lease revoke, kv members""";
 
     @Test
     void everyCommandIsClassified() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ final class SecretsIT {
     }
 
     @Test
+    @TakesLong
     void aRunReplaysWithItsOriginalFileOrSaysThatItNeedsIt() throws Exception {
         Path original = store.write(CRASH, LITERAL);
         store.minos(1, store.run());
@@ -61,6 +63,7 @@ final class SecretsIT {
     }
 
     @Test
+    @TakesLong
     void aKnownFindingWhoseKeyHasTheSecretStaysKnown() throws Exception {
         store.write(CRASH, LITERAL);
         Path known = Files.writeString(store.directory().resolve("known.yaml"), """

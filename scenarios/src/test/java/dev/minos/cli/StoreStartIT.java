@@ -3,6 +3,7 @@ package dev.minos.cli;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.minos.testing.TakesLong;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -24,6 +25,7 @@ final class StoreStartIT {
     }
 
     @Test
+    @TakesLong
     void aNodeThatRefusesToStartWithAnAllowedLineIsStartedAgain() throws Exception {
         store.write(ONCE + "raise RuntimeError('the directory is in use')", ALLOW);
 
@@ -40,6 +42,7 @@ final class StoreStartIT {
     }
 
     @Test
+    @TakesLong
     void aNodeThatRefusesBeyondTheDeadlineFails() throws Exception {
         store.write("if restarted: sys.exit('the directory is in use')", ALLOW);
 

@@ -113,8 +113,9 @@ final class MaelstromSearchTest {
         Place place = (Place) Proxy.newProxyInstance(
                 Place.class.getClassLoader(),
                 new Class<?>[] {Place.class},
-                (proxy, method, arguments) ->
-                        method.getName().equals("fitting") ? new Fitting(List.of(), Set.of(), Set.of()) : true);
+                (proxy, method, arguments) -> method.getName().equals("fitting")
+                        ? new Fitting(List.of(), Set.of(), Set.of())
+                        : !method.getName().equals("needsNamespaces"));
         SearchedPlace searched = new SearchedPlace(
                 place,
                 (scenario, run) -> {

@@ -24,8 +24,8 @@ import net.jqwik.api.Property;
 /** The checks of {@code set} and {@code counter} against a search of every order and every subset of indeterminate changes. */
 final class IndeterminateProperties {
     private static final WorkloadKind SET = WorkloadKind.of(new SetWorkload());
-    private static final CheckContext CONTEXT =
-            new CheckContext("strong", null, Guarantee.LINEARIZABLE, 1, CheckOptions.defaults());
+    private static final CheckContext CONTEXT = new CheckContext(
+            "strong", null, Guarantee.LINEARIZABLE, 1, CheckOptions.defaults().ignoringDoubts());
 
     @Property(tries = 600)
     void aSetIsValidExactlyIfSomeOrderExplainsIt(@ForAll long seed) {
