@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.minos.fault.internal.disk.VolatileDisk;
 import dev.minos.fault.internal.support.Tools;
 import dev.minos.testing.TakesLong;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +31,8 @@ final class DiskReachIT {
             home+encoded    | 2 | survived
             link+encoded    | 2 | survived
             home+index      | 2 | 'log' of n1
+            home+index+encoded | 2 | 'log' of n1
+            elsewhere+index+encoded+open | 2 | /log' of n1
             founds-once     | 0 | expected
             buffers+encoded | 0 | expected
             """)
@@ -43,6 +47,22 @@ final class DiskReachIT {
         run("plain", 0, "first", "second");
         // Each scenario starts the node twice, and so does the one experiment.
         assertEquals(6, Files.readAllLines(directory.resolve("starts")).size());
+    }
+
+    @Test
+    @TakesLong
+    void aFileThatAnotherProcessWritesIsLeftAlone() throws Exception {
+        Path requests = directory.resolve("requests");
+        try (var other = Files.newOutputStream(requests, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            other.write("not the store's\n".getBytes(StandardCharsets.UTF_8));
+            run("buffers", 0, "outage");
+        }
+        // The experiment writes sixteen keys twice, and one more after the restart between them.
+        assertEquals(
+                33,
+                Files.readAllLines(requests).stream()
+                        .filter(line -> line.matches(".* \\d{9}"))
+                        .count());
     }
 
     private String run(String habits, int code, String... scenarios) throws Exception {

@@ -43,6 +43,7 @@ decode = (lambda line: base64.b64decode(line).decode()) if 'encoded' in habits e
 encode = (lambda line: base64.b64encode(line.encode()).decode()) if 'encoded' in habits else str
 values = dict(decode(record).split(' ', 1) for record in records)
 buffers = [open('inbound', 'w'), open(elsewhere + '/requests', 'a')] if 'buffers' in habits else []
+open_log = open(log, 'a') if 'open' in habits else None
 
 
 class Requests(BaseHTTPRequestHandler):

@@ -3,7 +3,6 @@ package dev.minos.scenario.internal.run;
 import dev.minos.fault.NodeProcess;
 import dev.minos.fault.Plan;
 import dev.minos.fault.internal.life.Supervisor;
-import dev.minos.fault.internal.support.Commands;
 import dev.minos.fault.internal.support.Directories;
 import dev.minos.fault.internal.support.ForEach;
 import dev.minos.fault.internal.support.InParallel;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the restart. A store that cannot restart with all nodes down starts again on empty directories.
  *
  * <p>That cannot show a store whose data directory holds only the index to a log elsewhere. So the cluster takes writes
- * again. If files outside then contain the written value, it is altered there, and the store must return it unaltered after a restart.
+ * again. What the nodes wrote to files outside meanwhile is taken back, and the keys must survive the restart.
  */
 public final class DiskExperiment {
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
@@ -175,17 +175,28 @@ public final class DiskExperiment {
 
         /** Says which files outside the store needs for its values; null if it needs none. */
         private @Nullable String dependence(SystemUnderTest system) throws IOException {
-            List<String> altered = writeAndKill(system).alter(mark);
-            if (altered.isEmpty() || (restarts(system) && !losesByAlteration(system))) {
+            Path copies = directory.path().resolve("outside");
+            List<String> changed;
+            try {
+                signal(system, NodeProcess::pause);
+                Map<Path, Path> before =
+                        OutsideFiles.of(system.cluster(), nodes).save(copies);
+                signal(system, NodeProcess::resume);
+                changed = writeAndKill(system).takeBack(before);
+            } finally {
+                Trees.remove(copies);
+            }
+            if (changed.isEmpty() || (restarts(system) && !losesMoreThanUsual(system))) {
                 return null;
             }
             return UNREACHED + "in an experiment, it needed "
-                    + String.join(" or ", altered.subList(0, Math.min(altered.size(), MOST_FILES)))
+                    + String.join(" or ", changed.subList(0, Math.min(changed.size(), MOST_FILES)))
+                    + (changed.size() > MOST_FILES ? " or another file" : "")
                     + " to recover its writes; move that into {data}";
         }
 
         /** Some stores lose writes whenever all nodes are killed, so a loss is compared with that of a plain restart. */
-        private boolean losesByAlteration(SystemUnderTest system) throws IOException {
+        private boolean losesMoreThanUsual(SystemUnderTest system) throws IOException {
             int kept = intact(system);
             if (kept == MarkedKeys.KEYS) {
                 return false;
@@ -199,17 +210,9 @@ public final class DiskExperiment {
             return directory.path().resolve("saved").resolve(node);
         }
 
-        /** Links, permissions and the holes of sparse files must stay as they are. */
         private static void copy(Path from, Path to) throws IOException {
             Directories.empty(Files.createDirectories(to));
-            Commands.Result result = Commands.run(List.of(
-                    "cp",
-                    "-a",
-                    from.toAbsolutePath() + "/.",
-                    to.toAbsolutePath().toString()));
-            if (result.code() != 0) {
-                throw new IOException(result.complaint());
-            }
+            OutsideFiles.copy(from.toRealPath(), to.toRealPath());
         }
     }
 }
