@@ -1,6 +1,7 @@
 package dev.minos.report.internal.anomaly;
 
 import dev.minos.checker.Counterexample.Role;
+import dev.minos.fault.internal.language.Impact;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.Violation;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says what the testbed knows of the moment of an operation: which faults hit its node or that of the write which it missed, and
- * who led. A fault elsewhere is not named, since nothing ties it to the violation.
+ * who led. A fault elsewhere is named only beside one of those, if it could explain the violation equally well.
  */
 record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
     private static final Set<Role> CULPRITS = Set.of(Role.STALE_OBSERVATION, Role.CULPRIT);
+    private static final int MOST_NAMED = 4;
 
     /**
      * The operation that a counterexample turns on: the one whose role says so, else a read that was answered by a node that
@@ -61,17 +64,65 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
             return "";
         }
         List<String> sentences = new ArrayList<>();
-        List<Operation> missed = others.stream()
+        List<Operation> newer = others.stream()
                 .filter(op -> !OperationText.reads(op) && op.outcome() == Outcome.OK)
                 .filter(op -> violation.roleOf(op.index()).type() == Role.NEWER_STATE)
+                .toList();
+        List<Operation> missed = newer.stream()
                 .filter(op -> op.node() != null && !node.equals(op.node()))
                 .toList();
-        Optional<FaultWindow> fault = faultAt(node, read, missed);
-        sentences.add(faultSentence(node, read, fault.orElse(null)));
+        FaultWindow fault = faultAt(node, read, missed).orElse(null);
+        FaultWindow ofWriter = faultAtWriter(missed, read, fault).orElse(null);
+        List<FaultWindow> equals = equallyLikely(
+                Stream.of(fault, ofWriter).filter(Objects::nonNull).toList(), read, newer);
+        boolean isClear = equals.isEmpty();
+        boolean isCutOff = fault != null && fault.covers(read.completedNanos()) && cuts(fault, node);
+        sentences.add(faultSentence(node, read, isClear || isCutOff ? fault : null));
         sentences.add(leaderSentence(node, read));
-        sentences.add(writerSentence(missed, read, fault.orElse(null)));
+        sentences.add(writerSentence(missed, isClear ? ofWriter : null));
+        if (!isClear) {
+            sentences.add("Several faults could explain it: "
+                    + (equals.size() > MOST_NAMED
+                            ? equals.size() + " from " + name(equals.get(0)) + " to "
+                                    + name(equals.get(equals.size() - 1))
+                            : Formats.list(
+                                    equals.stream().map(FaultContext::name).toList()))
+                    + ".");
+        }
         sentences.removeIf(String::isEmpty);
         return String.join(" ", sentences);
+    }
+
+    /**
+     * The suspects and their rivals, or nothing if they have none. A rival came between the write and the read. It must be able
+     * to lose data, unless no suspect can and none was active at either operation.
+     */
+    private List<FaultWindow> equallyLikely(List<FaultWindow> suspects, Operation read, List<Operation> newer) {
+        long when = read.completedNanos();
+        long since = newer.stream()
+                .mapToLong(Operation::invokedNanos)
+                .min()
+                .orElseGet(() -> suspects.stream()
+                        .mapToLong(FaultWindow::fromNanos)
+                        .min()
+                        .orElse(when));
+        boolean standsOut = suspects.stream()
+                .anyMatch(f -> mayLoseData(f)
+                        || f.covers(when)
+                        || newer.stream().anyMatch(write -> f.covers(write.completedNanos())));
+        List<FaultWindow> all = faults.stream()
+                .filter(f -> suspects.contains(f)
+                        || (f.tookEffect()
+                                && f.toNanos() > since
+                                && f.fromNanos() <= when
+                                && (!standsOut || mayLoseData(f))))
+                .toList();
+        return suspects.isEmpty() || suspects.containsAll(all) ? List.of() : all;
+    }
+
+    private static boolean mayLoseData(FaultWindow fault) {
+        Impact impact = Impact.of(fault.fault());
+        return impact != Impact.PAUSES && !impact.isOnLinks();
     }
 
     /** Of the faults that had hit the node or its link to a writer: an active one, else one during a missed write, else the last. */
@@ -153,7 +204,19 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
     }
 
     /** @param named the fault at the read's node; the writer's is named too only if that one was over before the write */
-    private String writerSentence(List<Operation> missed, Operation read, @Nullable FaultWindow named) {
+    private Optional<FaultWindow> faultAtWriter(List<Operation> missed, Operation read, @Nullable FaultWindow named) {
+        if (missed.stream().map(Operation::node).distinct().count() != 1) {
+            return Optional.empty();
+        }
+        Operation write = missed.get(0);
+        return faults.stream()
+                .filter(f -> f.inForce() && touches(f, String.valueOf(write.node())))
+                .filter(f -> f.toNanos() > write.invokedNanos() && f.fromNanos() <= read.completedNanos())
+                .min(Comparator.comparingLong(FaultWindow::fromNanos))
+                .filter(f -> named == null || named.toNanos() < write.invokedNanos());
+    }
+
+    private static String writerSentence(List<Operation> missed, @Nullable FaultWindow fault) {
         if (missed.isEmpty()) {
             return "";
         }
@@ -162,11 +225,7 @@ record FaultContext(List<FaultWindow> faults, List<NodeTrack> tracks) {
                 .distinct()
                 .toList();
         Operation write = missed.get(0);
-        String during = faults.stream()
-                .filter(f -> nodes.size() == 1 && f.inForce() && touches(f, nodes.get(0)))
-                .filter(f -> f.toNanos() > write.invokedNanos() && f.fromNanos() <= read.completedNanos())
-                .min(Comparator.comparingLong(FaultWindow::fromNanos))
-                .filter(f -> named == null || named.toNanos() < write.invokedNanos())
+        String during = Optional.ofNullable(fault)
                 .map(f -> f.fromNanos() > write.completedNanos()
                         ? ", " + Formats.duration(f.fromNanos() - write.completedNanos()) + " before " + name(f)
                                 + " took effect"

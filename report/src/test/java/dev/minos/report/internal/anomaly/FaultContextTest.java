@@ -49,6 +49,17 @@ final class FaultContextTest {
         assertTrue(cause.contains("served by n2, 15 s after “cut n1>n2” took effect"), cause);
     }
 
+    @Test
+    void faultsThatCouldEquallyExplainTheReadAreAllNamed() {
+        for (String rival : List.of("unsync-drop n3", "pause n3")) {
+            String cause = cause(onNode("pause n2", 11, 12), onNode(rival, 13, 14));
+            assertTrue(cause.contains("“pause n2” and “" + rival + "”"), cause);
+            assertFalse(cause.contains("healed"), cause);
+        }
+        String cause = cause(onNode("pause n1", 9, 12), onNode("kill n3", 13, 14));
+        assertTrue(cause.contains("“pause n1” and “kill n3”"), cause);
+    }
+
     private static String cause(FaultWindow... faults) {
         Map<Integer, Violation.Part> roles = Map.of(
                 WRITE.index(), new Violation.Part(Role.NEWER_STATE, ""),
