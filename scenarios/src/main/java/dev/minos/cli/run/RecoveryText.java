@@ -2,6 +2,7 @@ package dev.minos.cli.run;
 
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.result.Availability;
+import dev.minos.scenario.internal.result.SharedRecovery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -39,8 +40,9 @@ final class RecoveryText {
                         .filter(Window::recovered)
                         .max(Comparator.comparingLong(
                                 window -> window.recovery().slowestNanos()))
-                        .map(last -> "; slowest recovery "
-                                + seconds(last.recovery().slowestNanos()) + " (after '" + fault(last) + "')")
+                        .map(last ->
+                                "; slowest recovery " + seconds(last.recovery().slowestNanos()) + " (after "
+                                        + SharedRecovery.faults(last, windows, RecoveryText::fault) + ")")
                         .orElse("")
                 + (open == null || calm < 0
                         ? ""

@@ -44,9 +44,22 @@ final class RecoveryTextTest {
                 List.of(window("pause n1", 0, 2, Map.of()), window("kill n1", 2, 8, Map.of("write", SECOND)));
 
         assertEquals(
-                "longest write outage 1.0 s; slowest recovery 1.0 s (after 'kill n1');"
+                "longest write outage 1.0 s; slowest recovery 1.0 s (after 'pause n1' and 'kill n1');"
                         + " the next fault came too soon to measure recovery from 'pause n1'",
                 RecoveryText.of(windows, 20 * SECOND));
+    }
+
+    @Test
+    void aRecoveryIsSharedOnlyWithFaultsThatWereNotOver() {
+        List<Window> windows = List.of(
+                window("pause n2", 0, 1, Map.of()),
+                window("pause n1", 2, 3, Map.of("write", SECOND)),
+                window("kill n2", 7, 8, Map.of()),
+                window("pause n3", 9, 10, Map.of("write", 2 * SECOND)));
+
+        String text = RecoveryText.of(windows, 20 * SECOND);
+
+        assertEquals("slowest recovery 2.0 s (after 'kill n2' and 'pause n3')", text.split("; ", -1)[1]);
     }
 
     private static Window window(String fault, int from, int to, Map<String, Long> recovered) {

@@ -4,6 +4,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.result.FaultWindow;
+import dev.minos.scenario.internal.result.SharedRecovery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,10 @@ final class FaultsSection {
                 Terms.number(
                         "start", "Time since the scenario began. A plan counts from the end of the warm-up instead."),
                 Terms.number("write outage", "Longest time without an acknowledged write because of this fault."),
-                Terms.number("recovery time", "Time until the slowest kind of operation was served steadily again."),
+                Terms.number(
+                        "recovery time",
+                        "Time until the slowest kind of operation was served steadily again."
+                                + " It is shared if the store had not recovered from an earlier fault."),
                 faults.stream().map(this::row).toList());
     }
 
@@ -57,7 +61,11 @@ final class FaultsSection {
                                 || !held.recovered()
                                 || held.recovery().afterNanos().isEmpty()
                         ? "–"
-                        : Formats.duration(held.recovery().slowestNanos()),
+                        : Formats.duration(held.recovery().slowestNanos())
+                                + (SharedRecovery.earlier(held, windows.values())
+                                                .isEmpty()
+                                        ? ""
+                                        : " (shared)"),
                 evidence(fault));
     }
 
