@@ -71,6 +71,7 @@ public final class ExitRule {
      * @param isLate whether the peers were back, so that the excuse fails if the process names another reason
      */
     public record Judgement(Verdict verdict, String excuse, boolean isLate) {
+        public static final Judgement REFUSED = excused("on a start, as 'log.allow' permits");
         static final Judgement REQUESTED = new Judgement(Verdict.REQUESTED, "", false);
         static final Judgement CRASH = new Judgement(Verdict.CRASH, "", false);
 
@@ -181,7 +182,7 @@ public final class ExitRule {
             return Judgement.REQUESTED;
         }
         if (hasRefused) {
-            return Judgement.excused("on a start, as 'log.allow' permits");
+            return Judgement.REFUSED;
         }
         Optional<Judgement> peers = missingPeers().filter(excuse -> !(excuse.isLate && isJoining));
         return injectedError()

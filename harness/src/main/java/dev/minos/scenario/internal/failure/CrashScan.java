@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -72,17 +73,21 @@ public final class CrashScan {
 
     /** Whether the last reason that the latest process has logged is one that the rules allow after these events. */
     public static boolean endsWithAllowedLine(Path log, LogRules rules, List<ProcessEvent> events) {
-        LogRules ofAnyLine = rules.with(List.of(Pattern.compile("")), List.of());
-        List<ProcessEvent> faults = ExitRule.recentFaults(events);
         try {
             return !rules.allowed().isEmpty()
                     && ProcessCrashes.atEnd(new NodeOutput(log.resolveSibling("")), rules, events, events.size())
                             .reader()
-                            .endsWith(line -> !ofAnyLine.isCrash(line, Set.of(), Set.of())
-                                    || faults.stream().anyMatch(fault -> allows(ofAnyLine, line, fault)));
+                            .endsWith(allowedAfter(rules, events));
         } catch (IOException unreadable) {
             return false;
         }
+    }
+
+    private static Predicate<String> allowedAfter(LogRules rules, List<ProcessEvent> events) {
+        LogRules ofAnyLine = rules.with(List.of(Pattern.compile("")), List.of());
+        List<ProcessEvent> faults = ExitRule.recentFaults(events);
+        return line -> !ofAnyLine.isCrash(line, Set.of(), Set.of())
+                || faults.stream().anyMatch(fault -> allows(ofAnyLine, line, fault));
     }
 
     /** Leaves out the start of a node's log, which has been judged. */
@@ -109,8 +114,16 @@ public final class CrashScan {
         List<ProcessEvent> all = events.apply(node);
         ProcessCrashes process = ProcessCrashes.atEnd(log(node), rules, all, all.indexOf(exit));
         CrashReport report = process.reader().ofExit(exit.number());
-        String words = report.message().isEmpty() ? "it logged no reason" : quoted(report.message());
-        return Optional.ofNullable(ExitRule.ofExits(all).get(exit))
+        Judgement ofExit = ExitRule.ofExits(all).get(exit);
+        String reason = Judgement.REFUSED.equals(ofExit)
+                ? process.lines().stream()
+                        .map(LogLine::plain)
+                        .filter(allowedAfter(rules, all.subList(0, all.indexOf(exit))))
+                        .reduce((earlier, later) -> later)
+                        .orElse(report.message())
+                : report.message();
+        String words = reason.isEmpty() ? "it logged no reason" : quoted(reason);
+        return Optional.ofNullable(ofExit)
                 .filter(judgement -> !judgement.isLate() || !isCrashAfterAll(process, report, all))
                 .map(judgement ->
                         node + " exited with code " + exit.number() + " " + judgement.excuse() + " (" + words + ")");

@@ -214,6 +214,23 @@ final class CrashScanTest {
                 crash.symptom());
     }
 
+    @Test
+    void aRefusalToStartIsQuotedByTheAllowedLine() throws IOException {
+        log("n1", "store 1.0 with " + "an option, ".repeat(30), "FATAL: the disk is busy", "shutting down");
+        long end = Files.size(nodes.resolve("n1/node.log"));
+        ProcessEvent exit = new ProcessEvent(Kind.EXITED, 0, end, 1, "");
+        List<ProcessEvent> events = List.of(
+                new ProcessEvent(Kind.FAULT_HERE, 0, 0, 1, "disk-full n1"),
+                new ProcessEvent(Kind.STARTED, 0, 0, 0, ""),
+                new ProcessEvent(Kind.REFUSED, 0, end, 0, ""),
+                exit);
+
+        String clause =
+                new CrashScan(nodes, RULES, node -> events).excused("n1", exit).orElseThrow();
+
+        assertTrue(clause.endsWith("(FATAL: the disk is busy)"), clause);
+    }
+
     private CrashScan scan(String hit, String... verbs) {
         return new CrashScan(
                 nodes, RULES, node -> faults(node.equals(hit) ? Kind.FAULT_HERE : Kind.FAULT_ELSEWHERE, verbs));
