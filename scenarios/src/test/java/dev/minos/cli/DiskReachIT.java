@@ -51,7 +51,7 @@ final class DiskReachIT {
 
     @Test
     @TakesLong
-    void aFileThatAnotherProcessWritesIsLeftAlone() throws Exception {
+    void aFileThatAnotherProcessWritesLosesNothing() throws Exception {
         Path requests = directory.resolve("requests");
         try (var other = Files.newOutputStream(requests, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             other.write("not the store's\n".getBytes(StandardCharsets.UTF_8));

@@ -16,8 +16,10 @@ import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -176,18 +178,22 @@ public final class DiskExperiment {
         /** Says which files outside the store needs for its values; null if it needs none. */
         private @Nullable String dependence(SystemUnderTest system) throws IOException {
             Path copies = directory.path().resolve("outside");
+            Map<Path, Path> originals = new HashMap<>();
             List<String> changed;
             try {
                 signal(system, NodeProcess::pause);
                 Map<Path, Path> before =
                         OutsideFiles.of(system.cluster(), nodes).save(copies);
                 signal(system, NodeProcess::resume);
-                changed = writeAndKill(system).takeBack(before);
+                changed = writeAndKill(system).takeBack(before, originals);
+                if (changed.isEmpty() || (restarts(system) && !losesMoreThanUsual(system))) {
+                    return null;
+                }
             } finally {
+                ForEach.forEach(
+                        List.copyOf(originals.entrySet()),
+                        moved -> Files.move(moved.getValue(), moved.getKey(), StandardCopyOption.ATOMIC_MOVE));
                 Trees.remove(copies);
-            }
-            if (changed.isEmpty() || (restarts(system) && !losesMoreThanUsual(system))) {
-                return null;
             }
             return UNREACHED + "in an experiment, it needed "
                     + String.join(" or ", changed.subList(0, Math.min(changed.size(), MOST_FILES)))

@@ -20,13 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The files outside the data directories that nodes may have written: those in their working directories, and those that they
- * have open or mapped for writing. A file that another process has open for writing is not among them.
+ * have open or mapped for writing. A file that another visible process has open for writing is not among them.
  *
  * @param names for messages, by the file's real path
  * @param homes the working directories
@@ -112,16 +113,23 @@ record OutsideFiles(Map<Path, String> names, List<Path> homes) {
     /**
      * Undoes what was written since the copies were made, and returns the names of the files that this changed. A file without
      * a copy is known to be new only in a working directory, and is left alone elsewhere.
+     *
+     * @param originals receives the place to which each file outside the working directories was moved. A process that Minos
+     *     cannot see may share such a file, so a copy stands in for it, and the caller must move it back
      */
-    List<String> takeBack(Map<Path, Path> copies) throws IOException {
+    List<String> takeBack(Map<Path, Path> copies, Map<Path, Path> originals) throws IOException {
         List<String> changed = new ArrayList<>();
         for (Map.Entry<Path, String> name : names.entrySet()) {
             Path file = name.getKey();
             Path copy = copies.get(file);
-            if (copy == null && homes.stream().anyMatch(file::startsWith)) {
+            boolean isAtHome = homes.stream().anyMatch(file::startsWith);
+            if (copy == null && isAtHome) {
                 Files.deleteIfExists(file);
                 changed.add(name.getValue());
             } else if (copy != null && Files.exists(file) && Files.mismatch(copy, file) >= 0) {
+                if (!isAtHome) {
+                    originals.put(file, Files.move(file, file.resolveSibling(".minos-" + UUID.randomUUID())));
+                }
                 copy(copy, file);
                 changed.add(name.getValue());
             }
