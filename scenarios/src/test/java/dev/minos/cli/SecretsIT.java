@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No file below {@code --out} has a secret of the system file, although the node logs it and crashes with it. */
+/** Neither the output nor a file below {@code --out} has a secret of the system file, although the node logs it and crashes with it. */
 final class SecretsIT {
     private static final String SECRET = "swordfish";
     private static final String CRASH = """
@@ -35,11 +35,12 @@ final class SecretsIT {
     @TakesLong
     void aRunReplaysWithItsOriginalFileOrSaysThatItNeedsIt() throws Exception {
         Path original = store.write(CRASH, LITERAL);
-        store.minos(1, store.run());
+        assertMasked(store.minos(1, store.run() + " --json"));
         Path run = store.runs().resolve("latest").toRealPath();
         assertEquals(List.of(), leaks());
 
         String replayed = store.minos(1, "replay " + run);
+        assertMasked(replayed);
         assertTrue(replayed.contains("1 of 1") && !replayed.contains("differs"), replayed);
         assertEquals(List.of(), leaks());
 
@@ -53,8 +54,8 @@ final class SecretsIT {
         Path file = store.write("sys.exit('rejected ' + os.environ['A'])", "environment: {A: '{secret:MY_LOGIN}'}\n");
         assertTrue(store.minos(65, "probe" + store.system()).contains("MY_LOGIN"));
 
-        store.minos(3, "probe" + store.system(), Map.of("MY_LOGIN", SECRET));
-        store.minos(3, store.run(), Map.of("MY_LOGIN", SECRET));
+        assertMasked(store.minos(3, "probe" + store.system(), Map.of("MY_LOGIN", SECRET)));
+        assertMasked(store.minos(3, store.run(), Map.of("MY_LOGIN", SECRET)));
 
         Path run = store.runs().resolve("latest");
         assertEquals(Files.readString(file), Files.readString(run.resolve("system.yaml")));
@@ -73,11 +74,15 @@ final class SecretsIT {
                   faults: [kill]
                 """);
 
-        store.minos(1, store.search().replace("--replays 0", "--replays 1"));
+        assertMasked(store.minos(1, store.search().replace("--replays 0", "--replays 1") + " --json"));
         String again = store.minos(2, store.search().replace("30s", "4s") + " --known " + known);
 
         assertTrue(again.contains("(old)"), again);
         assertEquals(List.of(), leaks());
+    }
+
+    private static void assertMasked(String output) {
+        assertTrue(output.contains("***") && !output.contains(SECRET), output);
     }
 
     private List<Path> leaks() throws IOException {

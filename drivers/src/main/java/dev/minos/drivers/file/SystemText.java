@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,24 +27,50 @@ public record SystemText(String whole, String copy, Secrets secrets) {
 
     /** @param text valid YAML, all of whose variables are set */
     public static SystemText of(String file, String text, List<String> configFiles) {
-        List<String> written = written(text);
         Stream<String> read =
                 VARIABLE.matcher(text).results().flatMap(one -> Stream.ofNullable(System.getenv(one.group(1))));
-        String masked = masked(text, written);
+        String masked = masked(text);
         return new SystemText(
                 text,
                 masked.equals(text) ? text : masked + ORIGIN + Path.of(file).toAbsolutePath() + "\n",
-                new Secrets(Stream.concat(written.stream(), read), configFiles));
+                new Secrets(Stream.concat(written(text).stream(), read), word -> isOrdinary(word, text), configFiles));
+    }
+
+    private static List<String> found(String text) {
+        return SecretFinder.in(VARIABLE.matcher(text).replaceAll("SECRET_VARIABLE"));
     }
 
     private static List<String> written(String text) {
-        return SecretFinder.in(VARIABLE.matcher(text).replaceAll("SECRET_VARIABLE")).stream()
+        return found(text).stream()
                 .filter(word -> !word.contains("SECRET_VARIABLE") && !word.contains(MASK))
                 .toList();
     }
 
-    private static String masked(String text, List<String> written) {
-        return new Secrets(written.stream(), List.of()).masked(text, MASK);
+    /** A secret may be repeated where it cannot be recognized, so it is masked everywhere unless it is an ordinary word. */
+    private static String masked(String text) {
+        Map<Boolean, List<String>> ordinary =
+                written(text).stream().distinct().collect(Collectors.partitioningBy(word -> isOrdinary(word, text)));
+        String rest = ordinary.getOrDefault(true, List.of()).stream().reduce(text, SystemText::maskedWhereFound);
+        return new Secrets(ordinary.getOrDefault(false, List.of()).stream(), List.of()).masked(rest, MASK);
+    }
+
+    /** Whether a secret is a plain word or a small number that is also a key of the file, or the value of a harmless one. */
+    private static boolean isOrdinary(String word, String text) {
+        return word.matches("[a-z]{4,12}|\\d{4,5}")
+                && Pattern.compile("(?m)(^|[{,]) *%1$s:\\s|: +['\"]?%1$s['\"]? *([,}]|$)".formatted(word))
+                        .matcher(maskedWhereFound(text, word))
+                        .find();
+    }
+
+    /** Masks the word at each place where any other word would be a secret too. Anchors and aliases stay. */
+    private static String maskedWhereFound(String text, String word) {
+        String probe = "SECRET_PROBE";
+        return Pattern.compile("(?<!\\w)(?<![&*][\\w-]{0,60})" + word + "(?!\\w)")
+                .matcher(text)
+                .replaceAll(place -> {
+                    String other = text.substring(0, place.start()) + probe + text.substring(place.end());
+                    return found(other).stream().anyMatch(secret -> secret.contains(probe)) ? MASK : word;
+                });
     }
 
     /** Replaces each {@code {secret:NAME}} by the value of that variable. */
@@ -69,7 +97,7 @@ public record SystemText(String whole, String copy, Secrets secrets) {
             String original = Files.isRegularFile(candidate) ? YamlMap.textOf(candidate) : "";
             if (!original.isEmpty()) {
                 YamlMap ignored = YamlMap.parse(candidate.toString(), original);
-                if (masked(original, written(original)).equals(copy)) {
+                if (masked(original).equals(copy)) {
                     return candidate;
                 }
             }

@@ -65,6 +65,22 @@ final class SystemTextTest {
     }
 
     @Test
+    void aPasswordThatIsAlsoAWordOfTheFileIsMaskedOnlyAsAValue() {
+        String text = """
+                name: postgres
+                environment: {DB_PWD: %s, DB_PASS: %s}
+                command: [postgres, --password, %2$s]
+                requests: {write: &write {put: /write}, cas: *write}
+                """;
+        SystemText file = SystemText.of("a.yaml", text.formatted("write", "postgres"), List.of());
+
+        assertTrue(file.copy().startsWith(text.formatted("MASKED", "MASKED")), file::copy);
+        assertEquals(
+                "No write in runs/postgres: DB_PWD=*** {'a': '***'}",
+                file.secrets().masked("No write in runs/postgres: DB_PWD=write {'a': 'postgres'}"));
+    }
+
+    @Test
     void noShippedFileHasASecret() {
         ShippedSystems.all().forEach(system -> assertEquals(system.text(), system.copy(), system.name()));
     }

@@ -1,6 +1,7 @@
 package dev.minos.cli.run;
 
 import dev.minos.cli.support.ExitCode;
+import dev.minos.cli.support.MaskedOutput;
 import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.preflight.Probeable;
@@ -95,6 +96,7 @@ public final class ProbeCommand implements Callable<Integer> {
             throw new UsageException("Only a system file can be probed, such as etcd or mine.yaml: give --system.");
         }
         Place place = compose.around(Places.on(described, hosts));
+        MaskedOutput.install(spec.commandLine(), place.store().secrets(), false);
         FaultProbe faults = new FaultProbe(
                 place, description.hasFaultCommands(), spec.commandLine().getOut());
         if (triesFaults && faults.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.minos.checker.Engine;
 import dev.minos.checker.Linearizability;
 import dev.minos.checker.Verdict;
 import dev.minos.cli.support.Interruption;
+import dev.minos.cli.support.MaskedOutput;
 import dev.minos.cli.support.Terminal;
 import dev.minos.cli.support.UsageException;
 import dev.minos.drivers.maelstrom.NodeProgram;
@@ -80,6 +81,7 @@ final class Running {
         this.seed = seed;
         this.out = out;
         this.style = style;
+        MaskedOutput.install(spec.commandLine(), place.store().secrets(), style.json());
         this.people = style.json()
                 ? Terminal.standardError(spec.commandLine().getErr())
                 : Terminal.standardOutput(spec.commandLine().getOut());
@@ -247,8 +249,7 @@ final class Running {
 
     private void tell(RunResult result, Suite suite) {
         String format = result.conclusion() == Conclusion.EXPECTED ? "%-16s %s%n" : "%n%s: %s%n";
-        terminal.printf(
-                format, result.scenario().name(), place.store().secrets().maskedQuote(result.sentence()));
+        terminal.printf(format, result.scenario().name(), result.sentence());
         String basis = result.verdict().conditions().reached().text();
         if (result.conclusion() == Conclusion.EXPECTED && !basis.isEmpty()) {
             terminal.printf("%-16s the test covered %s%n", "", basis);

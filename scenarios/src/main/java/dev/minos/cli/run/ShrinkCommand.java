@@ -2,6 +2,7 @@ package dev.minos.cli.run;
 
 import dev.minos.cli.support.ExitCode;
 import dev.minos.cli.support.Interruption;
+import dev.minos.cli.support.MaskedOutput;
 import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.OutOption;
 import dev.minos.cli.support.Subcommand;
@@ -92,8 +93,10 @@ public final class ShrinkCommand extends Subcommand {
         if (kind == null) {
             throw new UsageException("The store did not fail in " + run + ", so there is nothing to shrink.");
         }
+        Place place = named.place(original, compose, spec.commandLine().getErr());
+        // Standard output has only the scenario, which is data.
+        MaskedOutput.installForErrors(spec.commandLine(), place.store().secrets());
         PrintWriter terminal = spec.commandLine().getErr();
-        Place place = named.place(original, compose, terminal);
         if (Relaunch.isDue(
                 place, recorded.packets(), Stream.of(recorded.scenario().needs()))) {
             return Relaunch.call(spec);

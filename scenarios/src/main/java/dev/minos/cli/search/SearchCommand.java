@@ -6,6 +6,7 @@ import dev.minos.cli.run.MaelstromCommand;
 import dev.minos.cli.run.Relaunch;
 import dev.minos.cli.support.HoldToOption;
 import dev.minos.cli.support.Interruption;
+import dev.minos.cli.support.MaskedOutput;
 import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.Terminal;
 import dev.minos.cli.support.UnreadableInputException;
@@ -241,6 +242,7 @@ public final class SearchCommand implements Callable<Integer> {
     private int search(Search.Settings settings, Place place, Scope.Wish wish, Entry.Start start)
             throws IOException, InterruptedException {
         CommandLine line = spec.commandLine();
+        MaskedOutput.install(line, place.store().secrets(), json);
         try (SearchTerminal terminal = new SearchTerminal(
                 json ? Terminal.standardError(line.getErr()) : Terminal.standardOutput(line.getOut()),
                 settings.time())) {

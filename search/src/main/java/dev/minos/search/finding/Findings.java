@@ -231,8 +231,8 @@ public final class Findings {
         return new Entry.Finding(
                 kind.key(),
                 kind.description(),
-                secrets.maskedQuote(episode.sentence()),
-                counterexample.stream().map(secrets::maskedQuote).toList(),
+                secrets.masked(episode.sentence()),
+                counterexample.stream().map(secrets::masked).toList(),
                 name,
                 failure.after.toMillis(),
                 reproduction,

@@ -63,7 +63,7 @@ record Identity(
 
     /** A key that was accepted before its secrets were masked still has them. */
     Identity masked(Secrets secrets) {
-        List<String> both = Stream.concat(symptoms.stream(), symptoms.stream().map(secrets::maskedQuote))
+        List<String> both = Stream.concat(symptoms.stream(), symptoms.stream().map(secrets::masked))
                 .distinct()
                 .toList();
         return new Identity(both, faults, onlyUnder, anyCause, call);

@@ -33,7 +33,7 @@ public record MaskedFiles(Secrets secrets) {
     private static final Pattern XML_TEXT = Pattern.compile("(?<==\")[^\"<]*(?=\")|(?<=>)[^<]+");
     private static final Pattern NAME = Pattern.compile("[a-zA-Z]+([-/][a-z]+)*");
     private static final Predicate<String> IS_DATA = Pattern.compile(
-                    "faults?|plan|struck|command|directory|scenario|run|started|key|value|expected")
+                    "faults?|plan|struck|command|directory|report|scenario|run|started|key|value|expected")
             .asMatchPredicate();
     private static final Predicate<String> IS_LOG =
             Pattern.compile("trace|logged|error|example").asMatchPredicate();
@@ -82,7 +82,7 @@ public record MaskedFiles(Secrets secrets) {
             AtomicFiles.write(
                     file,
                     XML_TEXT.matcher(Files.readString(file))
-                            .replaceAll(text -> Matcher.quoteReplacement(secrets.maskedQuote(text.group()))));
+                            .replaceAll(text -> Matcher.quoteReplacement(secrets.masked(text.group()))));
         } else if (!name.matches(UNTOUCHED)) {
             blank(file);
         }
@@ -146,7 +146,7 @@ public record MaskedFiles(Secrets secrets) {
             String value = decoded(string.group(1));
             boolean isField = string.group(2) != null;
             field = isField ? value : field;
-            String shown = stays.test(field, value) ? value : secrets.maskedQuote(value);
+            String shown = stays.test(field, value) ? value : secrets.masked(value);
             if (!shown.equals(value)) {
                 string.appendReplacement(
                         masked, Matcher.quoteReplacement(TextNode.valueOf(shown) + (isField ? ":" : "")));

@@ -1,11 +1,10 @@
 package dev.minos.system.internal.spi;
 
 import dev.minos.system.SystemUnderTest;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,13 +30,8 @@ public final class Secrets {
 
     private static final String MASK = "***";
 
-    /** A short secret may be part of an ordinary word, so it must stand alone, or follow {@code -p} or a color code. */
-    private static final String WORD = "(?=%s(?!\\w))(?:(?<!\\w)|(?<=-p|\\dm))%s";
-
-    private static final Pattern ELLIPSIS = Pattern.compile("…|\\.\\.\\.");
-    private static final int SHORTEST = 4;
-
-    private final List<String> forms;
+    private final List<SecretPattern> secrets;
+    private final Pattern starts;
     private final Pattern pattern;
     private final List<String> configFiles;
 
@@ -46,38 +40,32 @@ public final class Secrets {
         Secrets secrets();
     }
 
+    public Secrets(Stream<String> values, List<String> configFiles) {
+        this(values, word -> false, configFiles);
+    }
+
     /**
      * @param values each line is a secret, unless it is too short or too common to be told from other text
+     * @param isOrdinary whether a secret is also an ordinary word of the run, which a mask would give away
      * @param configFiles those that Minos writes into a node's directory
      */
-    public Secrets(Stream<String> values, List<String> configFiles) {
-        // In reverse order, a password comes before any shorter one with which it begins.
-        this.forms = values.flatMap(String::lines)
+    public Secrets(Stream<String> values, Predicate<String> isOrdinary, List<String> configFiles) {
+        // A password comes before any shorter one with which it begins.
+        this.secrets = values.flatMap(String::lines)
                 .map(String::strip)
-                .filter(word -> word.length() >= SHORTEST)
+                .filter(word -> word.codePoints().count() >= SecretPattern.SHORTEST)
                 .filter(word -> !word.matches("(?i)true|false|null|none|debug|info|warn|error|fatal|panic"))
-                .flatMap(Secrets::forms)
                 .distinct()
-                .sorted(Comparator.reverseOrder())
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(word -> new SecretPattern(word, isOrdinary.test(word)))
                 .toList();
-        this.pattern = Pattern.compile(forms.stream()
-                .map(word -> (word.length() < 10 ? WORD : "%s").replace("%s", Pattern.quote(word)) + "|")
-                .collect(Collectors.joining("", "", "(?!)")));
+        this.starts = Pattern.compile(any(SecretPattern::start));
+        this.pattern = Pattern.compile(any(SecretPattern::whole) + "|" + any(SecretPattern::shortened));
         this.configFiles = List.copyOf(configFiles);
     }
 
-    /** As it is, in a URL, in JSON, in YAML, in XML, and as bytes. */
-    private static Stream<String> forms(String word) {
-        return Stream.of(
-                word,
-                URLEncoder.encode(word, StandardCharsets.UTF_8),
-                word.replaceAll("[\"\\\\]", "\\\\$0"),
-                word.replace("'", "''"),
-                word.replace("&", "&amp;")
-                        .replace("<", "&lt;")
-                        .replace(">", "&gt;")
-                        .replace("\"", "&quot;"),
-                new String(word.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    private String any(Function<SecretPattern, String> form) {
+        return secrets.isEmpty() ? "(?!)" : secrets.stream().map(form).collect(Collectors.joining("|"));
     }
 
     public static Secrets of(SystemUnderTest system) {
@@ -85,7 +73,7 @@ public final class Secrets {
     }
 
     public boolean isEmpty() {
-        return forms.isEmpty();
+        return secrets.isEmpty();
     }
 
     public List<String> configFiles() {
@@ -94,7 +82,8 @@ public final class Secrets {
 
     /** A quick test that is true of every text which any method here would change. */
     public boolean mayBeIn(String text) {
-        return forms.stream().anyMatch(form -> text.contains(form.substring(0, SHORTEST)));
+        return secrets.stream().anyMatch(secret -> text.contains(secret.literal()))
+                && starts.matcher(text).find();
     }
 
     public String masked(String text) {
@@ -102,31 +91,12 @@ public final class Secrets {
     }
 
     public String masked(String text, String mask) {
-        return pattern.matcher(text).replaceAll(mask);
+        return mayBeIn(text) ? pattern.matcher(text).replaceAll(mask) : text;
     }
 
     /** Has an asterisk for each character of a secret, so that positions in a log stay valid. */
     public String blanked(String text) {
         return pattern.matcher(text)
                 .replaceAll(secret -> "*".repeat(secret.group().length()));
-    }
-
-    /** For a sentence that may quote a shortened line: also masks the start of a secret before an ellipsis. */
-    public String maskedQuote(String sentence) {
-        String text = masked(sentence);
-        return ELLIPSIS.matcher(text).find() ? forms.stream().reduce(text, Secrets::withoutStart) : text;
-    }
-
-    private static String withoutStart(String text, String secret) {
-        Matcher ellipsis = ELLIPSIS.matcher(text);
-        while (ellipsis.find()) {
-            for (int length = secret.length() - 1; length >= SHORTEST; length--) {
-                int start = ellipsis.start() - length;
-                if (text.regionMatches(start, secret, 0, length)) {
-                    return withoutStart(text.substring(0, start) + text.substring(ellipsis.start()), secret);
-                }
-            }
-        }
-        return text;
     }
 }

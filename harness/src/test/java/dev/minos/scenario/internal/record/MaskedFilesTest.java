@@ -19,8 +19,14 @@ final class MaskedFilesTest {
             history.jsonl | 3-17 | {"value":"3-17","error":"no 3-17"} | {"value":"3-17","error":"no ***"}
             verdict.json | violated | {"outcome": "violated", "trace": ["violated"]} | {"outcome": "violated", "trace": ["***"]}
             faults.jsonl | kill | {"fault":"kill n1","reason":"a\\nkill"} | {"fault":"kill n1","reason":"a\\n***"}
-            verdict.json | a"b-long | {"sentence":"got a\\"b-l… or a\\"b-long"} | {"sentence":"got … or ***"}
+            verdict.json | a"b-long | {"sentence":"got a\\"b-l… or a\\"b-long"} | {"sentence":"got ***… or ***"}
             log-templates.json | sesame | {"sesame": 1} | {"***": 1}
+            log-templates.json | abcdefghij-klmnopqrstuvwxyz | {"Bearer abcdefghij-klmnop": 1} | {"Bearer ***": 1}
+            verdict.json | abcdefghij-klmnopqrstuvwxyz | {"sentence":"an abcde"} | {"sentence":"an abcde"}
+            nodes/n1/node.log | it's "pw" | 'it\\'s "pw"' | '**********'
+            nodes/n1/node.log | p/ä "x\\y | "p/\\u00e4 \\"x\\\\y" | "***************"
+            nodes/n1/node.log | p/ä x | p%2f%C3%A4%20x b'p/\\xc3\\xa4 x' p&#47;&#xE4;+x | ************** b'************' **************
+            verdict.json | a"b\\ä | {"sentence":"got a\\\\\\"b\\\\\\\\\\\\u00e4"} | {"sentence":"got ***"}
             junit.xml | name | <a name="a name">the name</a> | <a name="a ***">the ***</a>
             junit.xml | a&b<c | <a>a&amp;b&lt;c</a> | <a>***</a>
             scenario.yaml | kill | plan: [kill n1] | plan: [kill n1]

@@ -1,0 +1,88 @@
+package dev.minos.system.internal.spi;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The regular expressions of one secret. Each character but ASCII letters and digits may be escaped in any usual way. */
+final class SecretPattern {
+    static final int SHORTEST = 4;
+
+    /** So many characters from the start of a secret count as the secret. */
+    private static final int ENOUGH = 12;
+
+    private static final int SHORTEST_WITHIN_WORDS = 10;
+    private static final Map<String, String> NAMED = Map.of(
+            "&", "&amp;|", "<", "&lt;|", ">", "&gt;|", "\"", "&quot;|", "'", "&apos;|''|", " ", "\\+|", "\t", "\\\\t|");
+
+    private final String secret;
+    private final boolean isOrdinary;
+    private final List<String> characters;
+    private final String literal;
+
+    SecretPattern(String secret, boolean isOrdinary) {
+        this.secret = secret;
+        this.isOrdinary = isOrdinary;
+        this.characters = secret.codePoints().mapToObj(SecretPattern::escaped).toList();
+        this.literal = Stream.of(secret.substring(0, SHORTEST).split("\\P{Alnum}"))
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
+    }
+
+    /** As it is, as bytes, in a URL, in XML, or in a string literal, which may be within another one. */
+    private static String escaped(int code) {
+        String plain = Character.toString(code);
+        if (code < 128 && Character.isLetterOrDigit(code)) {
+            return plain;
+        }
+        byte[] bytes = plain.getBytes(UTF_8);
+        return "\\\\{0,7}(?:%s(?i:%s|%s|\\\\[xu]\\{?0*%x}?|&#0*%d;|&#x0*%x;)|%s|%s)"
+                .formatted(
+                        NAMED.getOrDefault(plain, ""),
+                        HexFormat.of().withPrefix("(?:%|\\\\{1,4}x)").formatHex(bytes),
+                        HexFormat.of().formatHex(plain.getBytes(UTF_16BE)).replaceAll("....", "\\\\\\\\{1,4}u$0"),
+                        code,
+                        code,
+                        code,
+                        Pattern.quote(new String(bytes, ISO_8859_1)),
+                        Pattern.quote(plain));
+    }
+
+    /** Text that every match has, which is much faster to search for than an expression. */
+    String literal() {
+        return literal;
+    }
+
+    /** Every match begins so. */
+    String start() {
+        return String.join("", characters.subList(0, SHORTEST));
+    }
+
+    String whole() {
+        String all = String.join("", characters);
+        if (isOrdinary) {
+            return "(?<=[=:'\"])" + all + "(?!\\w)";
+        }
+        // A short secret may be part of a word, so it must stand alone, or follow -p or a color code.
+        return characters.size() < SHORTEST_WITHIN_WORDS
+                ? "(?=%1$s(?!\\w))(?:(?<!\\w)|(?<=-p|\\dm))%1$s".formatted(all)
+                : all;
+    }
+
+    /** What a shortened line keeps: a start before an ellipsis, or enough of a start and whatever may belong to it. */
+    String shortened() {
+        int more = characters.size() - ENOUGH;
+        String rest = more > 0 ? "[\\p{Alnum}%s]{0,%d}".formatted(Pattern.quote(secret), more) : "(?!)";
+        for (int i = Math.min(ENOUGH, characters.size()) - 1; i >= SHORTEST; i--) {
+            rest = "(?:" + characters.get(i) + rest + "|(?=…|\\.{3}))";
+        }
+        return start() + rest;
+    }
+}
