@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
+import dev.minos.history.ReadOptions;
+import dev.minos.history.internal.format.HistoryFile;
+import dev.minos.history.internal.guess.GuessingReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +106,27 @@ final class DoubtsTest {
             mutex    | pid,f,output,start,end;1,acquire,5,1,2;2,acquire,6,5,6;                           | invalid
             mutex    | pid,f,value,start,end;1,acquire,p,1,2;2,acquire,q,3,4;                            | fields
             mutex    | pid,f,value,start,end;1,acquire,1,1,2;2,acquire,2,3,4;                            | invalid
+            kv       | pid,f,register,value,start,end;1,put,x,1,1,2;1,put,y,2,3,4;2,get,x,1,5,6;2,get,y,,7,8; | invalid
+            kv       | f,key,value,start,end,table;put,x,a,1,2,t1;put,x,b,3,4,t2;get,x,a,5,6,t1;get,x,,7,8,t2; | invalid
+            kv       | f,key,value,start,end,table;put,x,a,1,2,t1;put,x,b,3,4,t2;get,x,a,5,6,t1;         | fields
+            kv       | f,value,start,end,tid;put,a,1,2,71;put,b,3,4,72;get,a,5,6,71;                     | invalid
+            kv       | f,value,start,end,state;put,a,1,2,done;put,b,3,4,lost;get,a,5,6,done;             | fields
+            kv       | f,cell,value,start,end;put,x,1,1,2;put,y,2,3,4;get,x,1,5,6;                       | fields
+            kv       | f,cell,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | fields
+            kv       | f,on_host,value,start,end;put,x,1,1,2;get,x,1,3,4;put,y,2,5,6;get,y,2,7,8;put,x,3,9,10;get,x,3,11,12;get,y,3,13,14; | valid
+            kv       | f,zone,value,start,end;put,x,1,1,2;get,x,1,3,4;get,y,1,5,6;put,y,2,7,8;get,x,2,9,10;get,y,2,11,12; | valid
+            kv       | f,value,start,end,seen;get,,1,9,b;put,a,3,4,;                                     | fields
+            kv       | f,value,start,end,took_us;get,,1,9,8000;put,1,3,4,;                               | valid
+            kv       | f,value,start,end,version;put,a,1,2,5;put,b,3,4,3;get,b,5,6,3;                    | unused-results
+            kv       | f,value,start,end,version;put,a,1,2,3;put,b,3,4,5;get,b,5,6,5;                    | valid
+            kv       | f,value,start,end,applied;put,a,1,2,true;put,b,3,4,false;get,b,5,6,;              | fields
+            mutex    | pid,f,start,end,fencing_token;1,acquire,1,2,5;1,release,3,4,;2,acquire,5,6,3;     | unused-results
+            mutex    | pid,f,start,end,token;1,acquire,1,2,5;2,acquire,3,4,6;1,release,5,6,5;            | invalid
+            mutex    | pid,f,resource,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;         | fields
+            mutex    | pid,f,owner,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;            | invalid
+            mutex    | pid,f,door,start,end;1,acquire,a,1,2;2,acquire,b,3,4;1,release,a,5,6;2,acquire,a,7,8; | fields
+            queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,no messages; | failed-operations
+            queue    | f,value,start,end,error;enqueue,1,1,2,;enqueue,2,3,4,;dequeue,1,5,6,;dequeue,,7,8,timeout; | valid
             set-full | f,value,start,end;add,1,1,2;read,"[1,7]",3,4;                                     | tolerated-anomalies
             """)
     void aFileGetsItsVerdictOrItsDoubt(String model, String lines, String expected, @TempDir Path directory)
@@ -122,5 +146,32 @@ final class DoubtsTest {
                     Linearizability.result(history, options.ignoring(doubt.kind()), keys -> {})
                             .validity());
         }
+    }
+
+    @Test
+    void aRuleForAFlagKeepsTheEvidenceOfAnError(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("history"), """
+                f,value,start,end,success,error
+                put,a,1,2,true,
+                put,b,3,4,false,timeout
+                get,b,5,6,true,
+                get,,7,8,false,not found
+                del,,9,10,true,
+                """);
+        String advice = "--field 'absent=error:not found'";
+        assertTrue(String.valueOf(check(file, "info=success:false").reason()).contains(advice));
+        assertTrue(String.valueOf(check(file).reason()).contains("--field info=error:timeout "));
+        assertTrue(String.valueOf(check(file, "info=error:timeout").reason()).contains(advice));
+        for (String timeouts : List.of("info=success:false", "info=error:timeout")) {
+            assertEquals(
+                    Validity.INVALID,
+                    check(file, timeouts, "absent=error:not found").validity());
+        }
+    }
+
+    private static CheckResult check(Path file, String... rules) throws IOException {
+        History history = new GuessingReader(new HistoryFile(file, ReadOptions.detect(), List.of(rules)))
+                .read(HistoryFile.Naming.STANDARD, bytes -> {});
+        return Linearizability.result(history, CheckOptions.defaults(), keys -> {});
     }
 }

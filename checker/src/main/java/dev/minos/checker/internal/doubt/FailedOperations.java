@@ -43,10 +43,10 @@ final class FailedOperations {
         History history = question.history;
         CheckOptions options = question.options;
         boolean triesAnyRead = history.origin().isHomeMade()
-                && (Models.register(options.model()) || options.model().name().equals("kv-append"));
+                && (Models.register(options.model()) || options.model().name().matches("kv-append|queue"));
         Set<String> ofWrites = new HashSet<>();
         for (int op = 0; triesAnyRead && op < history.size(); op++) {
-            if (history.outcome(op) != Outcome.OK && history.f(op).equals(Operation.WRITE)) {
+            if (history.outcome(op) != Outcome.OK && history.f(op).matches("write|enqueue")) {
                 ofWrites.add(failure(history, op));
             }
         }
@@ -129,7 +129,8 @@ final class FailedOperations {
 
     private static boolean isUnexplainedRead(History history, int op) {
         String error = history.error(op);
-        return history.f(op).equals(Operation.READ)
+        boolean isOpenDequeue = history.f(op).equals("dequeue") && history.outcome(op) == Outcome.INFO;
+        return (history.f(op).equals(Operation.READ) || isOpenDequeue)
                 && (error == null ? history.outcome(op) == Outcome.FAIL : !Answers.isFault(error));
     }
 

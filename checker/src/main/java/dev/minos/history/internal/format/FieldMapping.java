@@ -172,6 +172,12 @@ public final class FieldMapping implements CsvTable.Mapping {
                 .filter(Functions.KNOWN::contains)
                 .findFirst()
                 .ifPresent(word -> to.put(f, word));
+        if (Functions.QUERIES.contains(Functions.standard(FieldRule.text(to.get(f))))
+                && FieldRule.isSet(to.get(header.name(header.has(Column.RESULT) ? Column.RESULT : Column.VALUE)))) {
+            // A read that returned a value has not failed just because it leaves a flag empty.
+            matched.removeIf(
+                    matcher -> matcher.rule.meaning().equals("fail") && matcher.rule.isFlag() && !matcher.hasContent());
+        }
         if (!Header.plain(FieldRule.text(to.get(header.name(Column.PROCESS)))).equals("nemesis")) {
             if (isRow) {
                 markRow(line, to, header, matched);
@@ -284,9 +290,16 @@ public final class FieldMapping implements CsvTable.Mapping {
                 row.replace(value, pair == null ? null : Arrays.asList(pair.key(), null));
             }
             row.replace(header.has(Column.RESULT) ? header.name(Column.RESULT) : "output", null);
-        } else if (says(matched, "info")) {
+        } else if (says(matched, "info") && (completion.errorField() == null || !hasEnd(row, header, matched))) {
+            // The end may be a placeholder. A real one stays with an error, which may be a response.
             row.replace(header.name(Column.END), null);
         }
+    }
+
+    private static boolean hasEnd(Map<String, @Nullable Object> row, Header header, List<RuleMatcher> matched) {
+        return matched.stream().noneMatch(matcher -> matcher.concerns(Column.END))
+                && FieldRule.time(FieldRule.text(row.get(header.name(Column.END))))
+                        >= FieldRule.time(FieldRule.text(row.get(header.name(Column.START))));
     }
 
     /** What the latest record, if it is a delete, says about whether its key existed. That becomes its result. */

@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.IsoTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -95,6 +96,14 @@ public record FieldRule(
     /** Go omits zero values, so a missing field is as good as false, 0 or an empty text. */
     public static boolean isSet(@Nullable Object content) {
         return !UNSET.contains(text(content).toLowerCase(Locale.ROOT));
+    }
+
+    /** A number or an ISO time as a number that can be compared; NaN for any other text. */
+    public static double time(String text) {
+        IsoTime iso = IsoTime.parse(text);
+        return iso != null
+                ? iso.seconds().doubleValue()
+                : text.matches("-?\\d+(\\.\\d+)?([eE]\\d+)?") ? Double.parseDouble(text) : Double.NaN;
     }
 
     public static String text(@Nullable Object content) {

@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
+import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
@@ -68,9 +69,18 @@ public final class OutcomeRules {
     @Nullable
     String decide(Completion completion) {
         String own = own(completion);
+        // A false flag of success says less than a rule that explains the error.
+        boolean isExplained = completion.matched().stream()
+                .anyMatch(matcher -> matcher.concerns(Column.ERROR)
+                        && matcher.hasContent()
+                        && !matcher.rule.isFlag()
+                        && FieldRule.OUTCOMES.contains(matcher.rule.meaning())
+                        && applies(matcher, completion, own));
         for (String outcome : FieldRule.OUTCOMES) {
             for (RuleMatcher matcher : completion.matched()) {
-                if (matcher.rule.meaning().equals(outcome) && applies(matcher, completion, own)) {
+                if (matcher.rule.meaning().equals(outcome)
+                        && !(isExplained && matcher.rule.holds(null))
+                        && applies(matcher, completion, own)) {
                     return outcome;
                 }
             }

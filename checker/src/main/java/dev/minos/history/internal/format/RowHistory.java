@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class RowHistory {
     /** These always take an argument, so their only value is no result. */
     private static final Set<String> INSERTIONS = Set.of("append", "add", "enqueue");
+
+    private static final Pattern TOKEN = Pattern.compile("(?i)token|" + JepsenEvents.FENCE + ".*");
+    private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
 
     /** Whether cells have types. */
     public enum Cells {
@@ -261,7 +265,11 @@ public final class RowHistory {
         Outcome outcome = stated == Outcome.OK && !timeline.hasEnd(r) ? Outcome.INFO : stated;
         String error = row.word(Column.OUTCOME).equals(Operation.MISMATCH) ? Operation.MISMATCH : row.error();
         switch (outcome) {
-            case OK -> to.ok(lane, result(row));
+            case OK -> {
+                Object result = result(row);
+                to.version(result == null && name(row).isQuery ? -1 : version(row))
+                        .ok(lane, result);
+            }
             case FAIL -> {
                 to.fail(lane, error);
                 to.columns.hasIgnoredFields |= row.word(Column.OUTCOME).equals("false");
@@ -279,6 +287,19 @@ public final class RowHistory {
             }
         }
         freeLanes.push(lane);
+    }
+
+    /** The store's version, or the fencing token of an acquire, under the names that events have; -1 if there is none. */
+    private long version(Row row) {
+        long version = -1;
+        for (String name : row.header().ignored()) {
+            boolean isToken = f(row).equals("acquire") && TOKEN.matcher(name).matches();
+            if ((isToken || (version < 0 && name.equalsIgnoreCase("version")))
+                    && WHOLE.matcher(row.word(name)).matches()) {
+                version = Long.parseLong(row.word(name));
+            }
+        }
+        return version;
     }
 
     private @Nullable Object result(Row row) {

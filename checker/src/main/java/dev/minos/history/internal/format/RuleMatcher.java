@@ -65,6 +65,10 @@ final class RuleMatcher {
         }
     }
 
+    boolean concerns(Column meaning) {
+        return column == meaning;
+    }
+
     /** Whether the field of the latest record is not empty. */
     boolean hasContent() {
         return latestHasContent;

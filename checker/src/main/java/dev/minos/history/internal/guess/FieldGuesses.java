@@ -1,5 +1,7 @@
 package dev.minos.history.internal.guess;
 
+import static dev.minos.history.internal.format.FieldRule.time;
+
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldRule;
@@ -7,7 +9,6 @@ import dev.minos.history.internal.format.JepsenEvents;
 import dev.minos.history.internal.format.OutcomeWords;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
-import dev.minos.history.internal.rows.IsoTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldGuesses {
     static final int MOST_WORDS = 8;
     static final String UPDATES = "write|append|add|enqueue|txn";
-    private static final String DURATIONS =
-            "(?i).*(duration|latency|elapsed).*|(.*[._])?(dur|lat|took|rtt)(_?[num]?s)?";
+    static final String DURATIONS = "(?i).*(duration|latency|elapsed).*|(.*[._])?(dur|lat|took|rtt)(_?[num]?s)?";
     /** Taking the node for a key or an outcome would excuse a split brain. */
     private static final String NODES = "(?i)(.*\\.)?((server|replica|host|endpoint|peer)(_?id)?|node_?id)";
 
@@ -206,13 +206,6 @@ final class FieldGuesses {
         return 3 * ratios.length < 2 * Math.min(50, all.size()) ? 0 : ratios[ratios.length / 2];
     }
 
-    private static double time(String text) {
-        IsoTime iso = IsoTime.parse(text);
-        return iso != null
-                ? iso.seconds().doubleValue()
-                : text.matches("-?\\d+(\\.\\d+)?([eE]\\d+)?") ? Double.parseDouble(text) : Double.NaN;
-    }
-
     private void events() {
         for (String word : contents(field("type"))) {
             Outcome outcome = outcome(word);
@@ -316,19 +309,18 @@ final class FieldGuesses {
                 boolean isFilled = writes.stream().allMatch(r -> cell(r, field).matches(".*[1-9].*"));
                 return isFilled && 2 * echoes.size() <= writes.size() ? 0 : results.size();
             });
+            take("output", field -> FieldShapes.holdsResults(this, field) ? 1 : 0);
         }
         List<Integer> answered = where(reads, r -> written.contains(result(r)));
         take("key", field -> {
             Set<String> pairs = writes.stream()
                     .map(r -> cell(r, field) + "=" + get(r, "value"))
                     .collect(Collectors.toSet());
-            int same = where(
-                            answered,
-                            r -> pairs.contains(cell(invocations.getOrDefault(r, r), field) + "=" + result(r)))
+            int same = where(answered, r -> pairs.contains(ofOperation(r, field) + "=" + result(r)))
                     .size();
             boolean isEverywhere = all.stream()
                     .allMatch(r -> !cell(r, field).matches("(?i)|true|false") || (!invoke.isEmpty() && completes(r)));
-            return isEverywhere && 10 * same > 9 * answered.size()
+            return isEverywhere && !FieldShapes.isAboutRequest(field) && 10 * same > 9 * answered.size()
                     ? contents(answered, field).size() - 1
                     : 0;
         });
@@ -359,7 +351,12 @@ final class FieldGuesses {
         return completes(r) && Functions.QUERIES.contains(f(r)) && FieldRule.isSet(result(r));
     }
 
-    private String result(int r) {
+    /** The content of a field in the invocation of the record, or in the record if it has none. */
+    String ofOperation(int r, String field) {
+        return cell(invocations.getOrDefault(r, r), field);
+    }
+
+    String result(int r) {
         return get(r, get(r, "output").isEmpty() ? "value" : "output");
     }
 

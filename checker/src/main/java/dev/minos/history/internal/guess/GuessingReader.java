@@ -95,8 +95,10 @@ public record GuessingReader(HistoryFile source) {
     }
 
     /** The first group of rules is the layout. Each other group, which may be empty, is one reading of a field. */
-    static List<List<String>> groups(FieldGuesses guesses) {
-        Stream<String> others = Stream.concat(guesses.clocks().stream(), new OutcomeGuesses(guesses).marks().stream());
+    static List<List<String>> groups(FieldGuesses guesses, boolean ofViolation) {
+        Stream<String> others = Stream.of(
+                        guesses.clocks(), FieldShapes.keys(guesses, ofViolation), new OutcomeGuesses(guesses).marks())
+                .flatMap(List::stream);
         return Stream.concat(Stream.of(layout(guesses), guesses.answers()), others.map(List::of))
                 .toList();
     }

@@ -72,7 +72,7 @@ final class OtherReadings implements Origin.File {
             readings.add(new Reading(Basis.GUESSED, subject, List.of(field + "=" + field)));
         }
         if (isReadAgain && (report.hasIgnoredFields() || (ofViolation && readsAnAnswer()))) {
-            for (List<String> rules : GuessingReader.groups(ofViolation ? guesses() : guessesOfPass())) {
+            for (List<String> rules : GuessingReader.groups(ofViolation ? guesses() : guessesOfPass(), ofViolation)) {
                 if (!rules.isEmpty() && !rules.equals(NAMED) && isWorthTrying(rules.get(0), ofViolation)) {
                     readings.add(guessed(rules));
                 }

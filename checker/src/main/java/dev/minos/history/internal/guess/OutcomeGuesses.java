@@ -8,6 +8,7 @@ import static dev.minos.history.internal.guess.FieldGuesses.where;
 import dev.minos.history.Outcome;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Header;
+import dev.minos.history.internal.rows.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,11 @@ final class OutcomeGuesses {
         layout.fieldsWithoutMeaning().forEach(this::mark);
         List<Integer> notOk = layout.where(r -> layout.get(r, "outcome").equalsIgnoreCase("false"));
         if (has(notOk, "(?!read|cas).*")) {
+            // A rule for one error leaves the other failures as they are.
+            layout.contents(where(notOk, r -> !layout.f(r).equals("read")), layout.field("error")).stream()
+                    .filter(error -> Answers.isFault(error) && FieldRule.isPrintable(error))
+                    .limit(1)
+                    .forEach(error -> marks.add("info=" + layout.field("error") + ":" + error));
             marks.add("info=" + layout.field("outcome") + ":false");
         } else if (has(notOk, "read")
                 && layout.contents(notOk, layout.field("error")).isEmpty()) {
@@ -70,6 +76,14 @@ final class OutcomeGuesses {
                 }
                 flag(field + ":false", unset, set);
                 flag(field, set, unset);
+                // Reads may leave a flag empty that concerns only updates.
+                if (where(unset, layout::returnsData).stream()
+                                .allMatch(r -> layout.cell(r, field).isEmpty())
+                        && has(set, UPDATES)) {
+                    failure(
+                            field + ":false",
+                            where(unset, r -> !layout.cell(r, field).isEmpty()));
+                }
             }
         } else if (words.size() <= MOST_WORDS && usual.size() <= 1) {
             words.removeAll(usual);
@@ -77,7 +91,10 @@ final class OutcomeGuesses {
             for (String word : words) {
                 if (2 * unusual.size() <= completed.size() && FieldRule.isPrintable(word)) {
                     List<Integer> marked = where(unusual, r -> word.equals(layout.cell(r, field)));
-                    marks.add(meaningOfWord(marked, word) + "=" + field + ":" + word);
+                    String meaning = meaningOfWord(marked, word);
+                    if (!meaning.equals("info") || mayBeOutcome(field, usual, word)) {
+                        marks.add(meaning + "=" + field + ":" + word);
+                    }
                 }
                 // Other numbers than HTTP's errors are more often ids, sizes or attempts.
                 if (FieldRule.isPrintable(word) && word.matches("\\D+|[45]\\d\\d")) {
@@ -112,9 +129,18 @@ final class OutcomeGuesses {
                 && updates.size() < all
                 && !statesOutcomes
                 && !marks.contains("fail=" + condition)
+                && !failures.contains("fail=" + condition)
                 && layout.contents(updates, layout.field("error")).isEmpty()) {
             failures.add("fail=" + condition);
         }
+    }
+
+    /** Any field can acquit by discarding operations, so its name, its usual content or the word must speak of outcomes. */
+    private static boolean mayBeOutcome(String field, Set<String> usual, String word) {
+        return field.matches("(?i).*(stat(e|us)|code|result|outcome|reply|response|reason|err).*")
+                || usual.stream().allMatch(text -> !Row.isError(text) || outcome(text) == Outcome.OK)
+                || Answers.meaning(word) != null
+                || Answers.isFault(word);
     }
 
     private String meaningOfWord(List<Integer> marked, String word) {
