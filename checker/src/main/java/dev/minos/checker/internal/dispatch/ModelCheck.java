@@ -13,6 +13,7 @@ import dev.minos.checker.internal.generic.ModelCounterexample;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ModelSearch;
+import dev.minos.checker.internal.generic.QueuePrecedence;
 import dev.minos.checker.internal.generic.ResumedModel;
 import dev.minos.checker.internal.invariant.CounterBounds;
 import dev.minos.checker.internal.model.AppendModel;
@@ -114,6 +115,9 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         int[][] predecessors = ties.predecessors(
                 key.whole.operations.stream().mapToInt(Operation::invoked).toArray(),
                 key.whole.operations.stream().mapToInt(Operation::completed).toArray());
+        if (key.ofKey.initial() instanceof QueueModel.State queue) {
+            predecessors = QueuePrecedence.of(key.whole, queue, predecessors, budget.withSteps(Long.MAX_VALUE));
+        }
         return ModelSearch.finds(key.ofKey, key.whole, predecessors, key.searchBudget(effort))
                 ? passed
                 : key.result(ENGINE, Decision.VIOLATED, Finding.no(""), null);

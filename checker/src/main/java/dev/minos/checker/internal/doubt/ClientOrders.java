@@ -25,7 +25,8 @@ final class ClientOrders {
     static CheckResult decide(Question question) {
         History history = question.history;
         EqualTimes ties = history.equalTimes();
-        if (ties == null || ties.dropped().isEmpty() || question.result.validity() != Validity.VALID) {
+        // The dependency graph of transactions has the order of every client.
+        if (ties == null || ties.dropped().isEmpty() || question.guarantee == Doubts.Guarantee.ISOLATION || question.result.validity() != Validity.VALID) {
             return question.result;
         }
         ConfiguredModel<?> model = question.model();
@@ -54,11 +55,16 @@ final class ClientOrders {
                 break;
             }
         }
-        Doubt doubt = Doubt.Kind.EQUAL_TIMES.ofPass("several clients completed an operation and invoked the next at the"
-                + " same time, and no order was found that keeps the order of them all; record finer times");
-        return isProved || question.keepsClientOrder(false)
-                ? question.result
-                : Doubts.raise(doubt, question.result, question.options);
+        if (isProved || question.keepsClientOrder(false)) {
+            return question.result;
+        }
+        String cause = question.brief().timeout().toMillis() > 1
+                ? "no order was found that keeps the order of them all; record finer times"
+                : "the time ran out in the search for an order that keeps the order of them all; raise --timeout, or"
+                        + " record finer times";
+        Doubt doubt = Doubt.Kind.EQUAL_TIMES.ofPass(
+                "several clients completed an operation and invoked the next at the same time, and " + cause);
+        return Doubts.raise(doubt, question.result, question.options);
     }
 
     /** The witnesses of the other keys name operations by their numbers, which differ between the two histories. */

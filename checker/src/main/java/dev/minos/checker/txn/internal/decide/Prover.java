@@ -3,6 +3,7 @@ package dev.minos.checker.txn.internal.decide;
 import dev.minos.checker.txn.IsolationLevel;
 import dev.minos.checker.txn.internal.decide.Order.Basis;
 import dev.minos.checker.txn.internal.graph.Kind;
+import dev.minos.checker.txn.internal.graph.TiedOrder;
 import dev.minos.checker.txn.internal.observe.Groups;
 import dev.minos.checker.txn.internal.observe.Observations;
 import dev.minos.checker.txn.internal.observe.Read;
@@ -71,13 +72,15 @@ final class Prover {
         if (!level.implies(IsolationLevel.STRONG_SESSION_READ_UNCOMMITTED)) {
             return;
         }
+        Kind kind = realTime ? Kind.REALTIME : Kind.PROCESS;
+        TiedOrder.of(core, kind).forEach(edge -> graph.add(Link.inTime(kind, edge.from(), edge.to())));
         for (int to = 0; to < history.size(); to++) {
             for (int from = 0; from < to; from++) {
                 if (core.isCommitted(from)
                         && core.isCommitted(to)
                         && history.completed(from) < history.invoked(to)
                         && (realTime || history.process(from) == history.process(to))) {
-                    graph.add(Link.inTime(realTime ? Kind.REALTIME : Kind.PROCESS, from, to));
+                    graph.add(Link.inTime(kind, from, to));
                 }
             }
         }

@@ -52,8 +52,10 @@ final class Edges {
             }
         }
         edges.process();
+        edges.atEqualTimes(Kind.PROCESS);
         if (seen.history().hasRealTime()) {
             edges.realTime();
+            edges.atEqualTimes(Kind.REALTIME);
         }
         return edges.nodes;
     }
@@ -170,6 +172,10 @@ final class Edges {
                 sink.edge(helper, row, Kind.REALTIME_ONWARD);
             }
         }
+    }
+
+    private void atEqualTimes(Kind kind) {
+        TiedOrder.of(seen, kind).forEach(edge -> sink.edge(edge.from(), edge.to(), kind));
     }
 
     private boolean completesBefore(int rank, int row) {
