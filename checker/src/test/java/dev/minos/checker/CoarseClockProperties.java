@@ -26,12 +26,16 @@ class CoarseClockProperties {
 
     enum Store {
         QUEUE,
+        SET,
         LISTS;
 
         /** Returns the function and the value of the row. The state holds the number of each write that is in effect. */
         String apply(Call call, List<Integer> state) {
             if (this == QUEUE && !call.writes()) {
                 return "'dequeue','value':" + (state.isEmpty() ? null : state.remove(0));
+            }
+            if (this == SET && !call.writes()) {
+                return "'read','value':" + state.stream().sorted().toList();
             }
             int key = call.number() / 2 % 2;
             String read = "['r',%d,%s]"
@@ -40,8 +44,8 @@ class CoarseClockProperties {
                 return "'txn','value':[" + read + "]";
             }
             state.add(call.number());
-            return this == QUEUE
-                    ? "'enqueue','value':" + call.number()
+            return this != LISTS
+                    ? (this == SET ? "'add'" : "'enqueue'") + ",'value':" + call.number()
                     : "'txn','value':[%s,['append',%d,%d]]".formatted(read, call.number() % 2, call.number());
         }
     }
@@ -94,9 +98,10 @@ class CoarseClockProperties {
             Path file = Files.createTempFile("rows", ".jsonl");
             try {
                 History history = Histories.read(Files.write(file, rows()));
-                CheckOptions queue = CheckOptions.defaults().withModel(Models.named("queue"));
-                CheckResult result = store == Store.QUEUE
-                        ? Linearizability.result(history, queue.withTimeout(TIMEOUT), keys -> {})
+                CheckOptions options =
+                        CheckOptions.defaults().withModel(Models.named(store == Store.SET ? "set" : "queue"));
+                CheckResult result = store != Store.LISTS
+                        ? Linearizability.result(history, options.withTimeout(TIMEOUT), keys -> {})
                         : Isolation.check(history, TransactionModel.LIST_APPEND, List.of(level), TIMEOUT)
                                 .result();
                 return result.validity();
@@ -143,9 +148,10 @@ class CoarseClockProperties {
 
     /** A violation that needs the orders of two clients is unknown. */
     @Property(tries = 150, seed = "137", shrinking = ShrinkingMode.OFF)
-    void shortQueuesPassExactlyIfBruteForceFindsAnOrder(@ForAll long seed) throws IOException {
+    void shortQueuesAndSetsPassExactlyIfBruteForceFindsAnOrder(@ForAll long seed, @ForAll boolean isSet)
+            throws IOException {
         Random random = new Random(seed);
-        Run run = Run.of(Store.QUEUE, random, 3, 3, 2 * random.nextDouble());
+        Run run = Run.of(isSet ? Store.SET : Store.QUEUE, random, 3, 3, 2 * random.nextDouble());
         assertEquals(
                 run.hasOrder(run.calls(), List.of(), Call::precedes),
                 run.check(IsolationLevel.STRICT_SERIALIZABLE) == Validity.VALID,

@@ -15,6 +15,7 @@ import dev.minos.checker.internal.generic.ModelProof;
 import dev.minos.checker.internal.generic.ModelSearch;
 import dev.minos.checker.internal.generic.QueuePrecedence;
 import dev.minos.checker.internal.generic.ResumedModel;
+import dev.minos.checker.internal.generic.SetPrecedence;
 import dev.minos.checker.internal.invariant.CounterBounds;
 import dev.minos.checker.internal.model.AppendModel;
 import dev.minos.checker.internal.model.ConfiguredModel;
@@ -23,6 +24,7 @@ import dev.minos.checker.internal.model.Drains;
 import dev.minos.checker.internal.model.ModelInput;
 import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.QueueModel;
+import dev.minos.checker.internal.model.SetModel;
 import dev.minos.checker.internal.monitor.Monitors;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.normal.Finding.Answer;
@@ -117,6 +119,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
                 key.whole.operations.stream().mapToInt(Operation::completed).toArray());
         if (key.ofKey.initial() instanceof QueueModel.State queue) {
             predecessors = QueuePrecedence.of(key.whole, queue, predecessors, budget.withSteps(Long.MAX_VALUE));
+        } else if (ConfiguredModel.of(model).base() instanceof SetModel) {
+            predecessors = SetPrecedence.of(key.whole, predecessors, budget.withSteps(Long.MAX_VALUE));
         }
         return ModelSearch.finds(key.ofKey, key.whole, predecessors, key.searchBudget(effort))
                 ? passed

@@ -26,7 +26,10 @@ final class ClientOrders {
         History history = question.history;
         EqualTimes ties = history.equalTimes();
         // The dependency graph of transactions has the order of every client.
-        if (ties == null || ties.dropped().isEmpty() || question.guarantee == Doubts.Guarantee.ISOLATION || question.result.validity() != Validity.VALID) {
+        if (ties == null
+                || ties.dropped().isEmpty()
+                || question.guarantee == Doubts.Guarantee.ISOLATION
+                || question.result.validity() != Validity.VALID) {
             return question.result;
         }
         ConfiguredModel<?> model = question.model();
