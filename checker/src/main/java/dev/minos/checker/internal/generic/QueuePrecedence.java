@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ public final class QueuePrecedence {
         Map<Integer, IntList> open = new HashMap<>();
         for (int event : h.events) {
             if (event < 0) {
-                int[] others = open.remove(~event).toArray();
+                int[] others = Objects.requireNonNull(open.remove(~event)).toArray();
                 Arrays.sort(others);
                 overlapping[~event] = others;
                 isEarlier[~event] = new boolean[others.length];
