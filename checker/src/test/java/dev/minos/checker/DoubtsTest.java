@@ -119,6 +119,9 @@ final class DoubtsTest {
             kv       | f,value,start,end,took_us;get,,1,9,8000;put,1,3,4,;                               | valid
             kv       | f,value,start,end,version;put,a,1,2,5;put,b,3,4,3;get,b,5,6,3;                    | unused-results
             kv       | f,value,start,end,version;put,a,1,2,3;put,b,3,4,5;get,b,5,6,5;                    | valid
+            kv       | f,value,start,end,version;put,a,1,2,3;put,b,3,4,-1;get,b,5,6,5;                   | valid
+            kv       | f,value,start,end,version;put,a,1,2,1.10;put,b,3,4,2.0;get,b,5,6,2.0;             | valid
+            kv       | f,value,start,end,applied;put,a,1,2,true;put,b,3,4,false;get,a,5,6,;              | fields
             kv       | f,value,start,end,applied;put,a,1,2,true;put,b,3,4,false;get,b,5,6,;              | fields
             mutex    | pid,f,start,end,fencing_token;1,acquire,1,2,5;1,release,3,4,;2,acquire,5,6,3;     | unused-results
             mutex    | pid,f,start,end,token;1,acquire,1,2,5;2,acquire,3,4,6;1,release,5,6,5;            | invalid

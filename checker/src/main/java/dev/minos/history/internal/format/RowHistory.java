@@ -295,8 +295,8 @@ public final class RowHistory {
         for (String name : row.header().ignored()) {
             boolean isToken = f(row).equals("acquire") && TOKEN.matcher(name).matches();
             if ((isToken || (version < 0 && name.equalsIgnoreCase("version")))
-                    && WHOLE.matcher(row.word(name)).matches()) {
-                version = Long.parseLong(row.word(name));
+                    && WHOLE.matcher(row.text(name)).matches()) {
+                version = Long.parseLong(row.text(name));
             }
         }
         return version;

@@ -80,6 +80,12 @@ public final class Row {
         return cell == null ? "" : cell.word();
     }
 
+    /** The text of a column that was not recognized; empty if the cell is. */
+    public String text(String name) {
+        Cell cell = at(header.names().indexOf(name));
+        return cell == null ? "" : cell.text();
+    }
+
     /** The first error that any of its columns reports; null if there was none. */
     public @Nullable String error() {
         for (int i = 0; i < header.errors.size(); i++) {
