@@ -306,7 +306,7 @@
           <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
           <configuration>
             <java>
-              <includes><include>src/*/java/**/*.java</include><include>test-support/java/**/*.java</include></includes>
+              <includes><include>src/*/java/**/*.java</include><include>test-support/java/**/*.java</include><include>compat/programs/manual/**/*.java</include></includes>
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
               <removeUnusedImports/>
             </java>

@@ -48,10 +48,14 @@ class CheckerTest {
 
     private static History writeOfAThenReadOf(String value) {
         return History.builder()
-                .at(0).invoke(1, "write", "x", "a")
-                .at(5).invoke(2, "read", "x")
-                .at(10).ok(1)
-                .at(12).ok(2, value)
+                .at(0)
+                .invoke(1, "write", "x", "a")
+                .at(5)
+                .invoke(2, "read", "x")
+                .at(10)
+                .ok(1)
+                .at(12)
+                .ok(2, value)
                 .build();
     }
 
@@ -144,17 +148,25 @@ class CheckerTest {
                 """);
         Path jsonl = directory.resolve("converted.jsonl");
 
-        Histories.writeJsonl(Histories.read(edn, ReadOptions.detect().as(Format.JEPSEN_EDN).independent()), jsonl);
+        Histories.writeJsonl(
+                Histories.read(edn, ReadOptions.detect().as(Format.JEPSEN_EDN).independent()), jsonl);
 
-        assertEquals(7L, Histories.readStandardized(jsonl, ReadOptions.detect(), bytes -> {}).operation(0).key());
+        assertEquals(
+                7L,
+                Histories.readStandardized(jsonl, ReadOptions.detect(), bytes -> {})
+                        .operation(0)
+                        .key());
     }
 
     @Test
     void anInvariantHasFigures() {
         History history = History.builder()
-                .invoke(1, "add", null, 1L).ok(1)
-                .invoke(1, "add", null, 2L).ok(1)
-                .invokeFinalRead(1, null).ok(1, List.of(1L))
+                .invoke(1, "add", null, 1L)
+                .ok(1)
+                .invoke(1, "add", null, 2L)
+                .ok(1)
+                .invokeFinalRead(1, null)
+                .ok(1, List.of(1L))
                 .build();
 
         CheckResult result = Invariants.check(history, Models.named("set-full"));
@@ -181,7 +193,9 @@ class CheckerTest {
 
         assertEquals(
                 Validity.VALID,
-                Isolation.check(appends, TransactionModel.LIST_APPEND, levels, Duration.ofSeconds(10)).result().validity());
+                Isolation.check(appends, TransactionModel.LIST_APPEND, levels, Duration.ofSeconds(10))
+                        .result()
+                        .validity());
         assertEquals(Validity.INVALID, Bank.check(transfers).validity());
     }
 }

@@ -48,7 +48,11 @@ class ClientTest {
     static void start() throws IOException {
         String http = Programs.freeAddress();
         List<String> command = Programs.java("dev.minos.cli.Main", "node", "--id", "n1", "--http", http);
-        command.addAll(List.of("--raft", Programs.freeAddress(), "--data", directory.resolve("data").toString()));
+        command.addAll(List.of(
+                "--raft",
+                Programs.freeAddress(),
+                "--data",
+                directory.resolve("data").toString()));
         node = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("node.log").toFile())
@@ -71,7 +75,9 @@ class ClientTest {
 
         Optional<Entry> older = kv.get("greeting", Level.STALE);
         assertEquals("bonjour", older.orElseThrow().value().toString());
-        assertEquals(older.orElseThrow(), assertInstanceOf(WriteResult.Refused.class, result).actual());
+        assertEquals(
+                older.orElseThrow(),
+                assertInstanceOf(WriteResult.Refused.class, result).actual());
         assertEquals("10", kv.get("to").orElseThrow().value().toString());
     }
 
@@ -79,11 +85,15 @@ class ClientTest {
     void locksAndTermsHaveTokens() throws InterruptedException {
         try (var lock = kv.lock("jobs/nightly", "host-7", TTL, PATIENCE).orElseThrow();
                 var lease = kv.holdLease(TTL);
-                Leadership term = kv.election("scheduler").campaign("host-7", TTL, PATIENCE).orElseThrow()) {
+                Leadership term = kv.election("scheduler")
+                        .campaign("host-7", TTL, PATIENCE)
+                        .orElseThrow()) {
             kv.txn(Txn.when(term.stillLeads()).then(Op.put("jobs/next", "42")));
 
             assertTrue(term.token() > lock.token());
-            assertFalse(term.lost().isDone() || lease.lost().isDone() || term.remaining().isNegative());
+            assertFalse(term.lost().isDone()
+                    || lease.lost().isDone()
+                    || term.remaining().isNegative());
             assertTrue(kv.get("jobs/next").isPresent());
         }
     }
@@ -116,7 +126,8 @@ class ClientTest {
     void anAbsentClusterIsADefiniteFailure() throws IOException {
         String endpoint = "http://" + Programs.freeAddress();
         KvClient.connect(endpoint).close();
-        try (KvClient absent = KvClient.builder(endpoint).deadline(Duration.ofMillis(200)).build()) {
+        try (KvClient absent =
+                KvClient.builder(endpoint).deadline(Duration.ofMillis(200)).build()) {
             assertInstanceOf(UnavailableException.class, assertThrows(KvException.class, () -> absent.put("k", "v")));
         }
     }

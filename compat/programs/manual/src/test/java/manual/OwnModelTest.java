@@ -122,9 +122,11 @@ class OwnModelTest {
         HistoryRecorder history = HistoryRecorder.ofMap();
         history.write("k", "first", () -> null);
         history.delete("k", () -> null);
-        assertThrows(DidNotHappenException.class, () -> history.write("k", "second", () -> {
-            throw new DidNotHappenException("full");
-        }));
+        assertThrows(
+                DidNotHappenException.class,
+                () -> history.write("k", "second", () -> {
+                    throw new DidNotHappenException("full");
+                }));
         history.read("k", () -> "second");
 
         assertThrows(AssertionError.class, history::assertLinearizable);

@@ -135,7 +135,13 @@ class SystemsTest {
         assertFalse(modes.isEmpty());
     }
 
-    @MinosTest(scenario = "../workload/transfers.yaml", system = "example.LedgerFactory", time = "2s", nodes = 3, clients = 2, seed = 1)
+    @MinosTest(
+            scenario = "../workload/transfers.yaml",
+            system = "example.LedgerFactory",
+            time = "2s",
+            nodes = 3,
+            clients = 2,
+            seed = 1)
     void aRunHasPages(RunResult result) throws IOException {
         assertTrue(Files.size(ReportPage.write(result.directory())) > 0);
         assertTrue(Files.size(ComparisonPage.write(result.directory(), result.directory())) > 0);
