@@ -14,6 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,11 +59,30 @@ final class DiskReachIT {
             other.write("not the store's\n".getBytes(StandardCharsets.UTF_8));
             run("buffers", 0, "outage");
         }
-        // The experiment writes sixteen keys twice, and one more after the restart between them.
+        // The experiment writes sixteen keys twice, and one more after each of its two restarts.
         assertEquals(
-                33,
+                34,
                 Files.readAllLines(requests).stream()
                         .filter(line -> line.matches(".* \\d{9}"))
+                        .count());
+    }
+
+    @Test
+    @TakesLong
+    void linesThatAnotherProcessAppendsByPathAreKept() throws Exception {
+        Path requests = directory.resolve("requests");
+        FutureTask<String> run = new FutureTask<>(() -> run("buffers", 0, "outage"));
+        new Thread(run).start();
+        long appended = 0;
+        for (; !run.isDone(); appended++) {
+            Files.writeString(requests, "another's\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            LockSupport.parkNanos(20_000_000);
+        }
+        run.get();
+        assertEquals(
+                appended,
+                Files.readAllLines(requests).stream()
+                        .filter("another's"::equals)
                         .count());
     }
 

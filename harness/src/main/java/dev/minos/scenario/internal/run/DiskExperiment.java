@@ -16,10 +16,8 @@ import dev.minos.system.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -178,21 +176,19 @@ public final class DiskExperiment {
         /** Says which files outside the store needs for its values; null if it needs none. */
         private @Nullable String dependence(SystemUnderTest system) throws IOException {
             Path copies = directory.path().resolve("outside");
-            Map<Path, Path> originals = new HashMap<>();
+            List<StandIn> standIns = new ArrayList<>();
             List<String> changed;
             try {
                 signal(system, NodeProcess::pause);
                 Map<Path, Path> before =
                         OutsideFiles.of(system.cluster(), nodes).save(copies);
                 signal(system, NodeProcess::resume);
-                changed = writeAndKill(system).takeBack(before, originals);
+                changed = writeAndKill(system).takeBack(before, standIns);
                 if (changed.isEmpty() || (restarts(system) && !losesMoreThanUsual(system))) {
                     return null;
                 }
             } finally {
-                ForEach.forEach(
-                        List.copyOf(originals.entrySet()),
-                        moved -> Files.move(moved.getValue(), moved.getKey(), StandardCopyOption.ATOMIC_MOVE));
+                ForEach.forEach(standIns, StandIn::remove);
                 Trees.remove(copies);
             }
             return UNREACHED + "in an experiment, it needed "

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -114,10 +113,9 @@ record OutsideFiles(Map<Path, String> names, List<Path> homes) {
      * Undoes what was written since the copies were made, and returns the names of the files that this changed. A file without
      * a copy is known to be new only in a working directory, and is left alone elsewhere.
      *
-     * @param originals receives the place to which each file outside the working directories was moved. A process that Minos
-     *     cannot see may share such a file, so a copy stands in for it, and the caller must move it back
+     * @param standIns receives one for each file outside the working directories; the caller must remove them
      */
-    List<String> takeBack(Map<Path, Path> copies, Map<Path, Path> originals) throws IOException {
+    List<String> takeBack(Map<Path, Path> copies, List<StandIn> standIns) throws IOException {
         List<String> changed = new ArrayList<>();
         for (Map.Entry<Path, String> name : names.entrySet()) {
             Path file = name.getKey();
@@ -127,10 +125,11 @@ record OutsideFiles(Map<Path, String> names, List<Path> homes) {
                 Files.deleteIfExists(file);
                 changed.add(name.getValue());
             } else if (copy != null && Files.exists(file) && Files.mismatch(copy, file) >= 0) {
-                if (!isAtHome) {
-                    originals.put(file, Files.move(file, file.resolveSibling(".minos-" + UUID.randomUUID())));
+                if (isAtHome) {
+                    copy(copy, file);
+                } else {
+                    standIns.add(StandIn.place(file, copy));
                 }
-                copy(copy, file);
                 changed.add(name.getValue());
             }
         }
