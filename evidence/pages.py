@@ -38,11 +38,11 @@ def group(title: str, trials: list[Trial]) -> list[str]:
     ]
 
 
-def seeds(trials: list[Trial]) -> list[str]:
-    return [
-        f"`{trials[0]['subject']}`",
-        ", ".join("missed" if time is None else f"{time:.0f} s" for time in map(detection, trials)),
-    ]
+def finding_name(finding: Trial) -> str:
+    """A description quotes the log after its colon, and the page explains that in its own words."""
+    if finding.get("published"):
+        return "[a published bug](../findings/README.md#reproductions)"
+    return f"**{finding['description'].partition(':')[0]}**"
 
 
 def correct(trial: Trial) -> list[str]:
@@ -51,7 +51,7 @@ def correct(trial: Trial) -> list[str]:
         f"{trial['seconds']:.0f} s",
         share(trial["episodes"]["undecided"], trial["episodes"]["all"]),
         share(trial["struck"], trial["steps"]),
-        "; ".join(finding["description"] for finding in trial["found"] + trial["unrelated"])
+        "; ".join(dict.fromkeys(map(finding_name, trial["found"] + trial["unrelated"])))
         or ("none" if has_verdict(trial) else "**no verdict**"),
     ]
 
@@ -62,7 +62,6 @@ def search(trials: list[Trial]) -> str:
                 if trial["part"] == part and set(tags) <= set(trial["tags"]) and trial["subject"] not in TUNED]
 
     aside = having("BENCHMARK", "set-aside")
-    names = sorted({trial["subject"] for trial in aside})
     return "\n".join([
         table(
             ["bugs", "searches that found them", "median time", "missed"],
@@ -73,10 +72,6 @@ def search(trials: list[Trial]) -> str:
             group("the others of the Raft store", having("BENCHMARK", "tuned", "raft")),
             *(group(f"`{name}` (tuned)", [trial for trial in trials if trial["subject"] == name]) for name in TUNED),
             group("in Minos' nodes", having("PLANTED")),
-        ),
-        table(
-            ["bug that is set aside", "time, by seed"],
-            *(seeds([trial for trial in aside if trial["subject"] == name]) for name in names),
         ),
         table(
             ["store without a planted bug", "time", "episodes without a verdict", "crash points struck", "findings"],

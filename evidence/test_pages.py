@@ -24,7 +24,6 @@ class PagesTest(unittest.TestCase):
         ])
         self.assertIn("| set aside, of all three stores | 1 of 4 (25 %) | 30 s | `a`, `b` (2) |", page)
         self.assertIn("| of these, in the handling of the disk | 1 of 2 (50 %) | 30 s | `a` |", page)
-        self.assertIn("| `a` | 30 s, missed |\n", page)
         self.assertIn("| in Minos' nodes | not measured |", page)
 
     def test_the_transaction_store_has_rows_of_its_own(self) -> None:
@@ -44,6 +43,14 @@ class PagesTest(unittest.TestCase):
         clean = trial("a", []) | {"unrelated": [], "episodes": {"undecided": 0, "all": 1}, "struck": 0, "steps": 0}
         self.assertEqual("none", pages.correct(clean | {"exit": 0})[-1])
         self.assertEqual("**no verdict**", pages.correct(clean | {"exit": 3})[-1])
+
+    def test_a_finding_in_a_correct_store_is_named_without_its_stack_trace(self) -> None:
+        crash = {"description": "a node logs a crash: panic | at #"}
+        known = crash | {"published": True}
+        searched = trial("a", []) | {"found": [known, known], "unrelated": [crash], "struck": 0, "steps": 0,
+                                     "episodes": {"undecided": 0, "all": 1}}
+        self.assertEqual("[a published bug](../findings/README.md#reproductions); **a node logs a crash**",
+                         pages.correct(searched)[-1])
 
     def test_a_measurement_that_was_stopped_says_so(self) -> None:
         with tempfile.TemporaryDirectory() as data:

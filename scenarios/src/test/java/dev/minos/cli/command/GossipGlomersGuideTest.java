@@ -16,7 +16,7 @@ final class GossipGlomersGuideTest {
 
     @Test
     void everyChallengeHasValidOptions() throws IOException {
-        List<String> commands = Files.readAllLines(Path.of("../docs/guides/gossip-glomers.md")).stream()
+        List<String> commands = Files.readAllLines(Path.of("../docs/guides/test-your-own-raft.md")).stream()
                 .filter(line -> line.startsWith(START))
                 .toList();
         assertEquals(14, commands.size());
