@@ -11,6 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The families of generated faults. The weights are estimates of how often a kind of fault triggers a bug, for the time
  * that it takes.
+ *
+ * <p>Five faults are in no family. No store promises to survive {@code save} and {@code restore}, {@code add} needs a spare
+ * node, and {@code nice} and {@code memory} do not work in the namespace that the disks need.
  */
 public enum FaultFamily {
     PARTITION(5, FaultKind.ISOLATE, FaultKind.CUT, FaultKind.PARTITION, FaultKind.STALL),

@@ -3,7 +3,12 @@ package dev.minos.search.sweep;
 import dev.minos.fault.internal.support.FileStep;
 import dev.minos.search.strategy.Crash;
 
-/** What a trial of the sweep does at its call. Journals store these names. */
+/**
+ * What a trial of the sweep does at its call. Journals store these names.
+ *
+ * <p>No trial has both a kill and a power failure after an error, because few stores promise to survive the loss of data
+ * that they have recovered from the page cache.
+ */
 public enum SweepFault {
     /** The call fails, the store repeats its activity, and then the power fails. */
     ERROR_AND_RETRY(Crash.ERROR, Crash.POWER),
