@@ -1,6 +1,5 @@
 package dev.minos.checker;
 
-import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
@@ -21,11 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates concurrent clients of a correct object, and optionally plants one violation after three quarters of the run.
- *
- * <pre>LargeHistory MODEL FILE OPERATIONS CLIENTS KEYS valid|violated [INDETERMINATE_PERCENT [SEED]]</pre>
- *
- * MODEL is kv-append, set, queue, mutex or counter. A FILE that ends in {@code .txt} gets the format of Porcupine's kv
- * logs (kv-append without indeterminate operations); any other gets JSON Lines.
+ * The model is kv-append, set, queue, mutex or counter.
  */
 public final class LargeHistory {
     /** A read of a set returns all of it, so their number does not grow with the history. */
@@ -241,27 +236,6 @@ public final class LargeHistory {
                         .add(value == null ? ":value nil" : ":value \"" + value + "\"")
                         .toString());
             }
-        }
-    }
-
-    public static void main(String[] args) throws IOException {
-        if (args.length < 6 || !List.of("valid", "violated").contains(args[5])) {
-            System.err.println(
-                    "usage: LargeHistory MODEL FILE OPERATIONS CLIENTS KEYS valid|violated [INDETERMINATE_PERCENT [SEED]]");
-            System.exit(64);
-        }
-        Shape shape = new Shape(
-                args[0],
-                Integer.parseInt(args[2]),
-                Integer.parseInt(args[3]),
-                Integer.parseInt(args[4]),
-                args[5].equals("violated"),
-                args.length > 6 ? Double.parseDouble(args[6]) : 0);
-        History history = generate(shape, args.length > 7 ? Long.parseLong(args[7]) : 1);
-        if (args[1].endsWith(".txt")) {
-            writePorcupine(history, Path.of(args[1]));
-        } else {
-            Histories.writeJsonl(history, Path.of(args[1]));
         }
     }
 }
