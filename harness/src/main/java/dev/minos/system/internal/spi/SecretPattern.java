@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The regular expressions of one secret. Each character but ASCII letters and digits may be escaped in any usual way. */
@@ -34,6 +36,18 @@ final class SecretPattern {
         this.literal = Stream.of(secret.substring(0, SHORTEST).split("\\P{Alnum}"))
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
+    }
+
+    /** The characters that the secret determines in Base64, at each of the three offsets; none if they could occur by chance. */
+    static Stream<String> inBase64(String secret) {
+        return IntStream.range(0, 3)
+                .mapToObj(offset -> {
+                    byte[] bytes = (" ".repeat(offset) + secret).getBytes(UTF_8);
+                    return Base64.getEncoder()
+                            .encodeToString(bytes)
+                            .substring((4 * offset + 2) / 3, 4 * bytes.length / 3);
+                })
+                .filter(text -> text.length() >= SHORTEST_WITHIN_WORDS);
     }
 
     /** As it is, as bytes, in a URL, in XML, or in a string literal, which may be within another one. */

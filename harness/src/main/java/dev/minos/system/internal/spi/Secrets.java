@@ -55,6 +55,7 @@ public final class Secrets {
                 .map(String::strip)
                 .filter(word -> word.codePoints().count() >= SecretPattern.SHORTEST)
                 .filter(word -> !word.matches("(?i)true|false|null|none|debug|info|warn|error|fatal|panic"))
+                .flatMap(word -> Stream.concat(Stream.of(word), SecretPattern.inBase64(word)))
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(word -> new SecretPattern(word, isOrdinary.test(word)))

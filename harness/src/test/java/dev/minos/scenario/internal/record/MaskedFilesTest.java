@@ -31,6 +31,9 @@ final class MaskedFilesTest {
             junit.xml | a&b<c | <a>a&amp;b&lt;c</a> | <a>***</a>
             scenario.yaml | kill | plan: [kill n1] | plan: [kill n1]
             nodes/n1/node.log | größe | é größe é | é ******* é
+            verdict.json | opensesame1 | {"sentence":"b3BlbnNlc2FtZTE="} | {"sentence":"***E="}
+            verdict.json | opensesame1 | {"sentence":"Basic cm9vdDpvcGVuc2VzYW1lMQ=="} | {"sentence":"Basic cm9vdDp***Q=="}
+            verdict.json | opensesame1 | {"sentence":"Basic Ym9iOm9wZW5zZXNhbWUx"} | {"sentence":"Basic Ym9iOm***"}
             nodes/n1/a.json | sesame | {"key":"sesame"} | {"key":"******"}
             nodes/n1/data/journal | sesame | sesame | sesame
             """)
