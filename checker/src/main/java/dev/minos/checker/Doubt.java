@@ -1,6 +1,7 @@
 package dev.minos.checker;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,12 @@ public record Doubt(Kind kind, Validity about, String text) {
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("There is no doubt '" + text + "'. Doubts: "
                             + Arrays.stream(values()).map(Kind::text).collect(Collectors.joining(", ")) + "."));
+        }
+
+        /** Those that a history cannot have if a run of Minos recorded it, because they concern how it is read. */
+        public static Kind[] ofReading() {
+            return EnumSet.complementOf(EnumSet.of(TOLERATED_ANOMALIES, NOTHING_OBSERVED))
+                    .toArray(Kind[]::new);
         }
 
         /** A doubt of this kind about a pass. */

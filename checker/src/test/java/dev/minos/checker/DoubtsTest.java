@@ -39,6 +39,7 @@ final class DoubtsTest {
                 List.of("the read of key s by process 3 (index 4) holds \"a\" more than once; the check ignores"
                         + " duplicates, but a set has none"),
                 warnings(model));
+        assertTrue(reason(model).startsWith(warnings(model).get(0)), reason(model));
     }
 
     private String reason(String model) {

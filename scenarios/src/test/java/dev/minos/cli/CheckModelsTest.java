@@ -222,10 +222,17 @@ class CheckModelsTest {
         Path page = directory.resolve("page.html");
         check(2, "--model", "set-full", "--report", page.toString());
         assertSays("contains 4 more than once", "contains 5, whose add failed", "contains 6, which no operation");
-        assertTrue(Files.readString(page).contains("Warning: the read by process 1 (#4) contains 4 more than once"));
+        assertTrue(Files.readString(page).contains("the read by process 1 (#4) contains 4 more than once"));
         check(0, "--model", "set-full", "--json", "--ignore-doubt", "tolerated-anomalies");
         assertTrue(
                 new ObjectMapper().readTree(output).get("warnings").toString().contains("whose add failed"));
+    }
+
+    @Test
+    void anElementThatAReadHasTwiceIsNoPass() throws IOException {
+        history("0 add 4 ok 4", "1 read nil ok [4,4]");
+        check(2, "--model", "set-full");
+        assertSays("contains 4 more than once");
     }
 
     @Test

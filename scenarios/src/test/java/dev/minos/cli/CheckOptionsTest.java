@@ -193,8 +193,10 @@ class CheckOptionsTest {
     }
 
     @Test
-    void duplicatesGetAWarningAndWritesWithoutValuesNoVerdict() throws IOException {
-        assertEquals(0, check(history(ok("add", "3"), ok("read", "nil", "[3 3]")), "--model", "set"));
+    void duplicatesAndWritesWithoutValuesGetNoVerdict() throws IOException {
+        var twice = history(ok("add", "3"), ok("read", "nil", "[3 3]"));
+        assertEquals(2, check(twice, "--model", "set"));
+        assertEquals(0, check(twice, "--model", "set", "--ignore-doubt", "tolerated-anomalies"));
         assertSays("warning: the read by process 0 (index 2) holds 3 more than once");
         assertEquals(2, check(history("op,value,start,end\nput,,1,2\nget,,3,4\n")));
         assertSays("no write has a value");

@@ -140,8 +140,8 @@ final class MaelstromKafkaIT {
 
     @Test
     @TakesLong
-    void wrongCommittedOffsetsAreOnlyAWarning() {
-        test(0, "invents-commits --time-limit 3", "Warning", "more than any client committed");
+    void anInventedCommitIsNoPass() {
+        test(2, "invents-commits --time-limit 3", "more than any client committed");
     }
 
     @Test

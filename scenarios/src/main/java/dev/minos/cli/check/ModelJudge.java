@@ -31,7 +31,6 @@ import dev.minos.testbed.maelstrom.EchoWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
@@ -160,7 +159,7 @@ record ModelJudge(
                 ? Hints.of(history, chosen, asked.options(), violated)
                 : List.of();
         boolean invariant = Models.invariant(fitting.model());
-        if (decided.validity() == Validity.VALID) {
+        if (decided.validity() == Validity.VALID && fitting.ignoredDoubts().contains(Doubt.Kind.TOLERATED_ANOMALIES)) {
             for (String warning : Linearizability.warnings(history, fitting)) {
                 decided = decided.withWarning(warning);
             }
@@ -173,12 +172,7 @@ record ModelJudge(
 
     /** A run of ours recorded its history itself, so that has no other reading. */
     private CheckOptions options() {
-        return run == null
-                ? asked.options()
-                : asked.options()
-                        .ignoring(Arrays.stream(Doubt.Kind.values())
-                                .filter(kind -> kind != Doubt.Kind.NOTHING_OBSERVED)
-                                .toArray(Doubt.Kind[]::new));
+        return run == null ? asked.options() : asked.options().ignoring(Doubt.Kind.ofReading());
     }
 
     /** Only the command knows that the verdict is about one read mode, and whether the unit of time was stated. */

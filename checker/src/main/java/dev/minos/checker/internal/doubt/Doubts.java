@@ -4,6 +4,7 @@ import static dev.minos.checker.Doubt.Kind.FAILED_OPERATIONS;
 import static dev.minos.checker.Doubt.Kind.FIELDS;
 import static dev.minos.checker.Doubt.Kind.NOTHING_OBSERVED;
 import static dev.minos.checker.Doubt.Kind.OBJECT_IDENTITIES;
+import static dev.minos.checker.Doubt.Kind.TOLERATED_ANOMALIES;
 import static dev.minos.checker.Doubt.Kind.TORN_LINE;
 import static dev.minos.checker.Doubt.Kind.UNUSED_RESULTS;
 import static dev.minos.checker.Validity.INVALID;
@@ -63,6 +64,7 @@ public final class Doubts {
             new Rule(UNUSED_RESULTS, VALID, UnusedResults::unexplained),
             new Rule(UNUSED_RESULTS, VALID, UnusedEvidence::foreignRelease),
             new Rule(UNUSED_RESULTS, VALID, UnusedEvidence::fallingNumbers),
+            new Rule(TOLERATED_ANOMALIES, VALID, UnusedEvidence::duplicates),
             new Rule(NOTHING_OBSERVED, VALID, Vacuity::noRead),
             new Rule(NOTHING_OBSERVED, VALID, Vacuity::noWrite),
             new Rule(NOTHING_OBSERVED, VALID, Vacuity::noValue));

@@ -4,6 +4,7 @@ import dev.minos.checker.internal.model.ConfiguredModel;
 import dev.minos.checker.internal.model.MutexModel;
 import dev.minos.checker.internal.model.RegisterModel;
 import dev.minos.checker.internal.model.Responses;
+import dev.minos.checker.internal.model.SetDuplicates;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -14,6 +15,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -49,6 +51,12 @@ final class UnusedEvidence {
                 ? null
                 : "values such as byte arrays are printed by their identity, so equal contents look different; record"
                         + " them as strings or vectors";
+    }
+
+    static @Nullable String duplicates(Question question) {
+        ConfiguredModel<?> model = question.model();
+        List<String> found = model == null ? List.of() : SetDuplicates.warnings(question.history, model);
+        return found.isEmpty() ? null : found.get(0);
     }
 
     static @Nullable String fallingNumbers(Question question) {

@@ -45,7 +45,7 @@ final class CommittedOffsets {
             NavigableMap<Integer, Commit> rising = acknowledged.get(key);
             Map.Entry<Integer, Commit> due = rising == null ? null : rising.lowerEntry(history.invoked(op));
             if (due != null && offset < due.getValue().offset) {
-                findings.tolerate(
+                findings.warn(
                         "stale-committed-offset",
                         () -> "a committed offset went back: " + clause(op, key, listed == null ? "none" : listed)
                                 + ", after " + Proof.name(history, due.getValue().op) + " of offset "

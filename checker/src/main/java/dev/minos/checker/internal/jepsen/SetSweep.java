@@ -100,7 +100,7 @@ final class SetSweep {
 
     /** What no set should return, although {@code set-full} allows it. */
     void reportOddities(Tally tally) {
-        report(tally, "duplicated", duplicated, " more than once", tally::warn);
+        report(tally, "duplicated", duplicated, " more than once", tally::tolerate);
         report(tally, "unexpected", unexpected, ", which no operation had tried to add", tally::tolerate);
         elements.stream()
                 .filter(element -> element.onlyFailed && element.lastPresent != History.NONE)

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.verdict;
 
 import dev.minos.checker.CheckOptions;
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Doubt;
 import dev.minos.checker.Validity;
 import dev.minos.checker.Verdict;
 import dev.minos.checker.txn.MalformedTransactionException;
@@ -41,8 +42,9 @@ public final class WorkloadCheck {
 
     /** What a workload's checker is asked about one mode. A workload knows what it recorded, so there is no other reading. */
     public static CheckContext context(Workload workload, String mode, CheckOptions options) {
-        return new CheckContext(
-                mode, workload.levels().get(mode), claim(workload, mode), workload.keys(), options.ignoringDoubts());
+        // The workload also says by itself whether anything was observed.
+        CheckOptions known = options.ignoring(Doubt.Kind.ofReading()).ignoring(Doubt.Kind.NOTHING_OBSERVED);
+        return new CheckContext(mode, workload.levels().get(mode), claim(workload, mode), workload.keys(), known);
     }
 
     /** What the system claims for a mode. */
