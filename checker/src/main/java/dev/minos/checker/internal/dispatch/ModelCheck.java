@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the keys of a history of a model given by steps. One thread. */
@@ -56,8 +57,6 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private static final int LONG_COUNTER = 64;
     /** Up to this size the search is quick, and its counterexample shows the source of every read. */
     private static final int FEW_TRANSACTIONS = 16;
-    /** With so few transactions open at once, the search is faster than the monitor. */
-    private static final int FEW_OPEN = 3;
 
     public static <S> List<KeyResult> check(Model<S> model, History history, CheckRun run) {
         refuseUnnumberedClients(history);
@@ -144,12 +143,11 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     @Override
     public KeyResult decide(int part, SearchBudget budget, Effort effort) {
         Stopwatch clock = new Stopwatch(System::nanoTime);
+        if (engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof MultiRegisterModel) {
+            return multiRegister(part, budget, effort, clock);
+        }
         boolean compact = engine == Engine.AUTO && ConfiguredModel.of(model).base() instanceof AppendModel;
         Key key = new Key(part, operations(part, compact, budget), budget, clock);
-        KeyResult easy = engine == Engine.AUTO ? key.easyMultiRegister() : null;
-        if (easy != null) {
-            return easy;
-        }
         KeyResult monitored = engine == Engine.SEARCH ? null : key.monitor(effort);
         if (monitored != null) {
             return engine == Engine.ALL ? key.compared(monitored) : monitored;
@@ -159,6 +157,22 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             return counted;
         }
         return (compact ? new Key(part, operations(part, false, budget), budget, clock) : key).search(effort);
+    }
+
+    /** Decoded transactions take many times the memory of the history, so only the search keeps them. */
+    private KeyResult multiRegister(int part, SearchBudget budget, Effort effort, Stopwatch clock) {
+        int[] rows = IntStream.range(0, partition.operations(part))
+                .map(j -> partition.operation(part, j))
+                .filter(op -> history.outcome(op) != Outcome.FAIL)
+                .toArray();
+        ModelHistory encoded = ModelHistory.encoded(history, rows);
+        KeyResult result = rows.length <= FEW_TRANSACTIONS
+                ? new Key(part, operations(part, false, budget), budget, clock).briefSearch()
+                : null;
+        if (result == null) {
+            result = new Key(part, encoded.operations, encoded, budget, clock).monitor(effort);
+        }
+        return result != null ? result : new Key(part, operations(part, false, budget), budget, clock).search(effort);
     }
 
     /** With {@code compact}, results are {@link StoredText}. */
@@ -173,6 +187,14 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         return operations;
     }
 
+    private ModelHistory telling(int part, List<Operation> recorded) {
+        return ModelHistory.of(
+                model,
+                model.initialOf(PartCheck.key(history, partition, part)) instanceof QueueModel.State queue
+                        ? Drains.split(recorded, queue.elements().size())
+                        : recorded);
+    }
+
     /** The check of one key. */
     private final class Key {
         private final int part;
@@ -183,14 +205,14 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
         private final Stopwatch clock;
 
         Key(int part, List<Operation> recorded, SearchBudget budget, Stopwatch clock) {
+            this(part, recorded, telling(part, recorded), budget, clock);
+        }
+
+        Key(int part, List<Operation> recorded, ModelHistory whole, SearchBudget budget, Stopwatch clock) {
             this.part = part;
             this.ofKey = new ResumedModel<>(model, model.initialOf(PartCheck.key(history, partition, part)));
             this.recorded = recorded;
-            this.whole = ModelHistory.of(
-                    model,
-                    ofKey.initial() instanceof QueueModel.State queue
-                            ? Drains.split(recorded, queue.elements().size())
-                            : recorded);
+            this.whole = whole;
             this.budget = budget;
             this.clock = clock;
         }
@@ -216,18 +238,11 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             return violated(MONITOR, finding, monitors.explain(finding, this::recordedAt, startMinimizing()));
         }
 
-        /** Returns the result of a brief search of a short or nearly sequential multi-register, and otherwise null. */
+        /** Null if a little effort does not decide the key. */
         @Nullable
-        KeyResult easyMultiRegister() {
-            if (!(ConfiguredModel.of(model).base() instanceof MultiRegisterModel)) {
-                return null;
-            }
-            int open = 0;
-            for (int at = 0; at < whole.events.length && open <= FEW_OPEN; at++) {
-                open += whole.events[at] < 0 ? -1 : 1;
-            }
+        KeyResult briefSearch() {
             try {
-                return open <= FEW_OPEN || whole.size() <= FEW_TRANSACTIONS ? search(Effort.LITTLE) : null;
+                return search(Effort.LITTLE);
             } catch (SearchBudget.Exceeded spent) {
                 return null;
             }
@@ -372,7 +387,7 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private KeyResult.Witness witness(int part, ModelHistory whole, int[] order) {
         // Only numbers are kept, so that the decoded operations of a key do not outlive its check.
         int[] invocations = new int[order.length];
-        Arrays.setAll(invocations, i -> whole.operations.get(order[i]).invoked());
+        Arrays.setAll(invocations, i -> whole.invoked[order[i]]);
         return () -> witness(part, invocations);
     }
 

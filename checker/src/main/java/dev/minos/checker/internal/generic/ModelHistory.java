@@ -3,9 +3,12 @@ package dev.minos.checker.internal.generic;
 import dev.minos.checker.Model;
 import dev.minos.checker.internal.normal.KeyHistory;
 import dev.minos.checker.internal.order.EventRanks;
+import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -26,11 +29,16 @@ public final class ModelHistory {
     /** At each moment the operation invoked ({@code k}) or completed ({@code ~k}). */
     public final int[] events;
 
-    private ModelHistory(List<Operation> operations, int[] begun, int[] completed, int[] events) {
+    /** The position of each invocation in the history. */
+    public final int[] invoked;
+
+    /** Takes over the positions of the completions. */
+    private ModelHistory(List<Operation> operations, int[] invoked, int[] completed) {
         this.operations = operations;
-        this.begun = begun;
+        this.invoked = invoked;
+        this.begun = invoked.clone();
         this.completed = completed;
-        this.events = events;
+        this.events = EventRanks.rank(begun, completed);
     }
 
     public int size() {
@@ -50,6 +58,25 @@ public final class ModelHistory {
             }
         }
         return rank(telling);
+    }
+
+    /** These ascending rows of a history. Each use of an operation decodes it again, so that none takes memory. */
+    public static ModelHistory encoded(History history, int[] rows) {
+        List<Operation> operations = new AbstractList<>() {
+            @Override
+            public Operation get(int op) {
+                return history.operation(rows[op]);
+            }
+
+            @Override
+            public int size() {
+                return rows.length;
+            }
+        };
+        return new ModelHistory(
+                operations,
+                Arrays.stream(rows).map(history::invoked).toArray(),
+                Arrays.stream(rows).map(history::completed).toArray());
     }
 
     public static boolean tells(Model<?> model, Operation operation) {
@@ -84,8 +111,7 @@ public final class ModelHistory {
             begun[op] = operation.invoked();
             completed[op] = operation.outcome() == Outcome.INFO ? NEVER : operation.completed();
         }
-        int[] events = EventRanks.rank(begun, completed);
-        return new ModelHistory(List.copyOf(operations), begun, completed, events);
+        return new ModelHistory(List.copyOf(operations), begun, completed);
     }
 
     /** The same without the observation {@code op}; or with the mutator {@code op} of unknown outcome. */

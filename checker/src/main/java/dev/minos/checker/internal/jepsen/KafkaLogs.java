@@ -12,10 +12,11 @@ import dev.minos.checker.internal.invariant.Invariant;
 import dev.minos.checker.internal.invariant.Invariant.Result;
 import dev.minos.checker.internal.invariant.Tally;
 import dev.minos.checker.internal.jepsen.KeyLog.Sighting;
+import dev.minos.checker.internal.order.IntList;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.ValueTable;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,14 +36,17 @@ public final class KafkaLogs implements Invariant {
 
     @Override
     public void validate(History history) {
-
-        Map<List<@Nullable Object>, Integer> sends = new HashMap<>();
+        ValueTable messages = new ValueTable();
+        int[] sends = IntList.filled(history.size() + 1, -1);
         for (int op = 0; op < history.size(); op++) {
             LogOperation values = LogOperation.of(history.operation(op));
-            Integer first = history.f(op).equals(SEND)
-                    ? sends.putIfAbsent(Arrays.<@Nullable Object>asList(values.keys(), values.sent()), op)
-                    : null;
-            if (first != null) {
+            if (!history.f(op).equals(SEND)) {
+                continue;
+            }
+            int message = messages.intern(Arrays.asList(values.keys().get(0), values.sent()));
+            int first = sends[message];
+            sends[message] = op;
+            if (first >= 0) {
                 throw new IllegalArgumentException(
                         "the model kafka needs distinct messages in each key, but the sends at"
                                 + " index " + history.index(first) + " and " + history.index(op) + " both have "
@@ -95,8 +99,9 @@ public final class KafkaLogs implements Invariant {
                             .filter(op -> history.f(op).equals(SEND))
                             .count());
             Arrays.stream(operations)
-                    .boxed()
-                    .sorted(Comparator.comparingInt(history::completed))
+                    .mapToLong(op -> (long) history.completed(op) << 32 | op)
+                    .sorted()
+                    .mapToInt(completion -> (int) completion)
                     .forEach(op -> {
                         budget.step();
                         collect(op, LogOperation.of(history.operation(op)));

@@ -5,7 +5,6 @@ import static dev.minos.checker.internal.invariant.Tally.text;
 import dev.minos.checker.internal.jepsen.LogFindings.Kind;
 import dev.minos.history.History;
 import dev.minos.history.Outcome;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,16 +21,24 @@ final class KeyLog {
         }
     }
 
+    /** What is known of one message. Of several sightings, the one that ended first is kept. */
+    private static final class Message {
+        int send = -1;
+
+        @Nullable
+        Sighting seen;
+
+        @Nullable
+        Sighting polled;
+    }
+
     private final History history;
     private final LogFindings findings;
     private final String key;
-    private final Map<@Nullable Object, Integer> sends = new LinkedHashMap<>();
+    private final Map<@Nullable Object, Message> messages = new LinkedHashMap<>();
 
-    /** These three hold the sighting that ended first. */
+    /** The sighting that ended first. */
     private final NavigableMap<Long, Sighting> byOffset = new TreeMap<>();
-
-    private final Map<@Nullable Object, Sighting> byMessage = new HashMap<>();
-    private final Map<@Nullable Object, Sighting> polled = new LinkedHashMap<>();
 
     KeyLog(History history, LogFindings findings, String key) {
         this.history = history;
@@ -40,7 +47,11 @@ final class KeyLog {
     }
 
     void sent(int op, @Nullable Object message) {
-        sends.put(message, op);
+        known(message).send = op;
+    }
+
+    private Message known(@Nullable Object message) {
+        return messages.computeIfAbsent(message, unused -> new Message());
     }
 
     /** Call it in the order of completion. */
@@ -49,12 +60,14 @@ final class KeyLog {
         if (sameOffset != null && !Objects.equals(sameOffset.message, now.message)) {
             conflict(Kind.INCONSISTENT_OFFSETS, sameOffset, now, "two messages at one offset");
         }
-        Sighting sameMessage = byMessage.putIfAbsent(now.message, now);
-        if (sameMessage != null && sameMessage.offset != now.offset) {
-            conflict(Kind.DUPLICATE_MESSAGE, sameMessage, now, "one message at two offsets");
+        Message message = known(now.message);
+        if (message.seen == null) {
+            message.seen = now;
+        } else if (message.seen.offset != now.offset) {
+            conflict(Kind.DUPLICATE_MESSAGE, message.seen, now, "one message at two offsets");
         }
-        if (history.f(now.op).equals(LogOperation.POLL)) {
-            polled.putIfAbsent(now.message, now);
+        if (message.polled == null && history.f(now.op).equals(LogOperation.POLL)) {
+            message.polled = now;
         }
     }
 
@@ -77,14 +90,18 @@ final class KeyLog {
 
     @Nullable
     Sighting of(@Nullable Object message) {
-        return byMessage.get(message);
+        return known(message).seen;
     }
 
     /** A polled message needs a send that did not fail and began before the poll ended. */
     void checkPolled() {
-        for (Sighting poll : polled.values()) {
-            Integer send = sends.get(poll.message);
-            if (send == null) {
+        for (Message message : messages.values()) {
+            Sighting poll = message.polled;
+            int send = message.send;
+            if (poll == null) {
+                continue;
+            }
+            if (send < 0) {
                 findings.add(Kind.UNEXPECTED_MESSAGE, key, poll.op, (proof, subject) -> {
                     show(proof, poll);
                     return "in " + subject + ", " + clause(poll) + ", but no client sent that message to this key";
@@ -112,16 +129,18 @@ final class KeyLog {
      * @return how many messages are missing only because no such poll began after their acknowledgement
      */
     int checkAcknowledged(int lastPoll) {
-        Sighting highest = polled.values().stream()
+        Sighting highest = messages.values().stream()
+                .map(message -> message.polled)
+                .filter(Objects::nonNull)
                 .reduce((a, b) -> b.offset > a.offset ? b : a)
                 .orElse(null);
         int untested = 0;
-        for (var send : sends.entrySet()) {
-            int op = send.getValue();
-            if (history.outcome(op) != Outcome.OK || polled.containsKey(send.getKey())) {
+        for (Message message : messages.values()) {
+            int op = message.send;
+            if (op < 0 || history.outcome(op) != Outcome.OK || message.polled != null) {
                 continue;
             }
-            Sighting acknowledged = Objects.requireNonNull(of(send.getKey()));
+            Sighting acknowledged = Objects.requireNonNull(message.seen);
             if (highest != null && highest.offset > acknowledged.offset) {
                 findings.add(Kind.LOST_MESSAGE, key, op, (proof, subject) -> {
                     show(proof, acknowledged, highest);

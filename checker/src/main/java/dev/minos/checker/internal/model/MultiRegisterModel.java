@@ -5,6 +5,8 @@ import dev.minos.checker.NilRead;
 import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.internal.column.PackedSteps;
+import dev.minos.history.internal.column.StepCursor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,8 +59,11 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     /** The writes of the operation, and its reads that say what a register held. */
     public List<Step> tellingSteps(Operation operation) {
         boolean isAnswered = operation.outcome() == Outcome.OK;
-        List<Step> steps = new ArrayList<>(isAnswered ? answered(asked(operation), operation) : asked(operation));
-        steps.removeIf(step -> step.reads() && !(isAnswered && tells(step)));
+        List<Step> steps = isAnswered ? answered(asked(operation), operation) : asked(operation);
+        if (!isAnswered || nilRead != NilRead.ABSENT) {
+            steps = new ArrayList<>(steps);
+            steps.removeIf(step -> step.reads() && !(isAnswered && tells(step)));
+        }
         return steps;
     }
 
@@ -136,6 +141,29 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
             };
         }
 
+        /** Returns null unless the value is a list of such steps. */
+        static @Nullable List<Step> all(@Nullable Object value) {
+            List<Step> steps = new ArrayList<>(4);
+            if (value instanceof PackedSteps packed) {
+                for (StepCursor step = packed.cursor(); step.next(); ) {
+                    Object register = step.key().object();
+                    if (register == null || step.function() == StepCursor.Function.APPEND) {
+                        return null;
+                    }
+                    steps.add(new Step(
+                            step.function() == StepCursor.Function.READ,
+                            register,
+                            step.value().object()));
+                }
+                return steps;
+            }
+            if (!(value instanceof List<?> list)) {
+                return null;
+            }
+            list.stream().map(Step::of).filter(Objects::nonNull).forEach(steps::add);
+            return steps.size() == list.size() ? steps : null;
+        }
+
         public boolean readsNil() {
             return reads && value == null;
         }
@@ -168,20 +196,13 @@ public final class MultiRegisterModel implements Model<Map<Object, @Nullable Obj
     }
 
     private static List<Step> steps(@Nullable Object value, Operation operation) {
-        if (!(value instanceof List<?> list)) {
+        List<Step> steps = Step.all(value);
+        if (steps == null) {
             throw malformed(operation);
         }
-        List<Step> steps = new ArrayList<>();
-        for (Object one : list) {
-            Step step = Step.of(one);
-            if (step == null) {
-                throw malformed(operation);
-            }
-            if (!step.reads() && operation.f().equals(Operation.READ)) {
-                throw new IllegalArgumentException(
-                        "the read at index " + operation.index() + " has a step that writes; record it as a txn");
-            }
-            steps.add(step);
+        if (operation.f().equals(Operation.READ) && !steps.stream().allMatch(Step::reads)) {
+            throw new IllegalArgumentException(
+                    "the read at index " + operation.index() + " has a step that writes; record it as a txn");
         }
         return steps;
     }

@@ -1,7 +1,10 @@
 package dev.minos.checker.internal.monitor;
 
+import static dev.minos.checker.internal.monitor.ReadSources.INITIAL;
+import static dev.minos.checker.internal.monitor.ReadSources.NONE;
+import static dev.minos.checker.internal.monitor.ReadSources.SEVERAL;
+
 import dev.minos.checker.Model;
-import dev.minos.checker.internal.model.MultiRegisterModel;
 import dev.minos.checker.internal.model.MultiRegisterModel.Step;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.text.Phrases;
@@ -21,12 +24,9 @@ import dev.minos.history.HistoryBuilder;
 import dev.minos.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,73 +36,37 @@ import java.util.stream.Stream;
  * with the same legal orders, which is strictly serializable exactly if this one is linearizable.
  */
 final class MultiRegisterMonitor implements Monitor {
-    /** The sources of a read that are not another transaction. */
-    private static final int INITIAL = -1;
-
-    private static final int NONE = -2;
-    private static final int SEVERAL = -3;
-
     /** A sentence names the reads of at most so many transactions. */
     private static final int NAMED = 3;
 
-    /** A step with the transaction that wrote its value. */
-    private record Access(Step step, int source) {}
-
     private final Subject subject;
-    /** The steps of each transaction, without the correct reads of its own writes. */
-    private final List<List<Access>> accesses = new ArrayList<>();
+    private final ReadSources sources;
 
     MultiRegisterMonitor(Subject subject) {
         this.subject = subject;
+        this.sources = new ReadSources(subject);
     }
 
     @Override
     public Finding decide() {
-        MultiRegisterModel model = (MultiRegisterModel) subject.model().base();
-        List<List<Step>> steps = new ArrayList<>();
-        Map<Step, List<Integer>> writers = new HashMap<>();
-        for (int op = 0; op < subject.size(); op++) {
-            subject.budget().step();
-            steps.add(model.tellingSteps(subject.operation(op)));
-            Map<Object, Step> last = new HashMap<>();
-            steps.get(op).stream().filter(step -> !step.reads()).forEach(step -> last.put(step.register(), step));
-            for (Step write : last.values()) {
-                writers.computeIfAbsent(write, unused -> new ArrayList<>()).add(op);
-            }
-        }
         int impossible = -1;
         for (int op = 0; op < subject.size(); op++) {
-            accesses.add(accesses(op, steps.get(op), writers));
-            for (Access access : accesses.get(op)) {
-                if (access.source() == SEVERAL) {
+            for (int step = sources.begin(op); step < sources.end(op); step++) {
+                if (sources.source(step) == SEVERAL) {
                     return Finding.unknown("a value that was read has several possible writers");
                 }
-                impossible = impossible < 0 && access.source() == NONE ? op : impossible;
+                impossible = impossible < 0 && sources.source(step) == NONE ? op : impossible;
             }
         }
         return impossible < 0 ? serialize() : Finding.no(Phrases.NO_ORDER, impossible);
     }
 
-    private List<Access> accesses(int op, List<Step> steps, Map<Step, List<Integer>> writers) {
-        List<Access> all = new ArrayList<>();
-        Map<Object, Step> own = new HashMap<>();
-        for (Step step : steps) {
-            Step write = new Step(false, step.register(), step.value());
-            if (!step.reads()) {
-                own.put(step.register(), step);
-                all.add(new Access(step, op));
-            } else if (!own.containsKey(step.register())) {
-                int source =
-                        Objects.equals(step.value(), subject.model().values().of(step.register())) ? INITIAL : NONE;
-                for (int writer : writers.getOrDefault(write, List.of())) {
-                    source = writer == op ? source : source == NONE ? writer : SEVERAL;
-                }
-                all.add(new Access(step, source));
-            } else if (!write.equals(own.get(step.register()))) {
-                all.add(new Access(step, NONE));
-            }
-        }
-        return all;
+    /** The steps of a transaction whose sources are wanted, without the correct reads of its own writes. */
+    private Stream<Step> steps(int op, IntPredicate wanted) {
+        List<Step> all = ReadSources.steps(subject, op);
+        return IntStream.range(sources.begin(op), sources.end(op))
+                .filter(step -> !(sources.reads(step) && sources.repeats(step)) && wanted.test(sources.source(step)))
+                .mapToObj(step -> all.get(step - sources.begin(op)));
     }
 
     private Finding serialize() {
@@ -132,30 +96,36 @@ final class MultiRegisterMonitor implements Monitor {
 
     /** Blames the transactions and the writers of what they read. */
     private Finding blame(IntStream ops) {
-        IntStream all = ops.flatMap(op ->
-                IntStream.concat(IntStream.of(op), accesses.get(op).stream().mapToInt(Access::source)));
+        IntStream all = ops.flatMap(op -> IntStream.concat(
+                IntStream.of(op),
+                IntStream.range(sources.begin(op), sources.end(op)).map(sources::source)));
         return Finding.no(Phrases.NO_ORDER, all.filter(op -> op >= 0).toArray());
     }
 
-    /** Registers are numbered, and repeated writes of a transaction to one register become one write. */
+    /** Only the last event of a transaction has its steps. */
     private History renamed() {
         HistoryBuilder renamed = History.builder();
-        Map<Object, Integer> numbers = new HashMap<>();
         for (int event : subject.history().events) {
             subject.budget().step();
-            int op = event < 0 ? ~event : event;
-            Set<Object> steps = new LinkedHashSet<>();
-            for (Access access : accesses.get(op)) {
-                int register = numbers.computeIfAbsent(access.step().register(), unused -> numbers.size());
-                steps.add(List.of(access.step().reads() ? "r" : "w", register, access.source()));
-            }
             if (event < 0) {
-                renamed.ok(op, List.copyOf(steps));
+                renamed.ok(~event, renamed(~event));
             } else {
-                renamed.invoke(op, "txn", null, List.copyOf(steps));
+                renamed.invoke(event, "txn", null, subject.history().required(event) ? null : renamed(event));
             }
         }
         return renamed.build();
+    }
+
+    /** Registers are numbered, and repeated writes of a transaction to one register become one write. */
+    private List<?> renamed(int op) {
+        List<Object> steps = new ArrayList<>(sources.end(op) - sources.begin(op));
+        for (int step = sources.begin(op); step < sources.end(op); step++) {
+            if (!sources.repeats(step)) {
+                steps.add(List.of(
+                        sources.reads(step) ? "r" : "w", (long) sources.register(step), (long) sources.source(step)));
+            }
+        }
+        return steps;
     }
 
     @Override
@@ -163,8 +133,7 @@ final class MultiRegisterMonitor implements Monitor {
         List<String> readers = new ArrayList<>();
         int culprit = -1;
         for (int op : Subject.sortedBy(subject.size(), each -> -subject.history().completed[each])) {
-            List<String> reads = accesses.get(op).stream()
-                    .map(Access::step)
+            List<String> reads = steps(op, source -> true)
                     .filter(Step::reads)
                     .map(read -> Subject.quoted(read.value()) + " from register " + Phrases.key(read.register()))
                     .distinct()
@@ -196,9 +165,7 @@ final class MultiRegisterMonitor implements Monitor {
     public Part project(int[] seeds) {
         List<Operation> operations = new ArrayList<>();
         for (int op : seeds) {
-            List<?> steps = accesses.get(op).stream()
-                    .filter(access -> access.source() < 0 || Arrays.binarySearch(seeds, access.source()) >= 0)
-                    .map(Access::step)
+            List<?> steps = steps(op, source -> source < 0 || Arrays.binarySearch(seeds, source) >= 0)
                     .map(step -> Arrays.asList(step.reads() ? "r" : "w", step.register(), step.value()))
                     .toList();
             operations.add(Subject.with(subject.operation(op), steps, steps));

@@ -1,10 +1,11 @@
 package dev.minos.history.internal.column;
 
-import java.io.ByteArrayOutputStream;
+import dev.minos.history.internal.block.ByteSearch;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,6 +42,41 @@ public final class ValueCodec {
     static final byte SET = 'S';
     private static final byte MAP = 'M';
 
+    private static final VarHandle LENGTHS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
+    /** A growing array in which each element of a collection follows its length. */
+    private static final class Output {
+        private byte[] bytes = new byte[96];
+        private int size;
+
+        void write(int one) {
+            int at = extend(1);
+            bytes[at] = (byte) one;
+        }
+
+        void writeBytes(byte[] more) {
+            int at = extend(more.length);
+            System.arraycopy(more, 0, bytes, at, more.length);
+        }
+
+        int beginElement() {
+            return extend(Integer.BYTES) + Integer.BYTES;
+        }
+
+        void endElement(int start) {
+            LENGTHS.set(bytes, start - Integer.BYTES, size - start);
+        }
+
+        /** Returns where the new bytes begin. */
+        private int extend(int count) {
+            size += count;
+            if (size > bytes.length) {
+                bytes = Arrays.copyOf(bytes, Math.max(size, 2 * bytes.length));
+            }
+            return size - count;
+        }
+    }
+
     private ValueCodec() {}
 
     public static byte[] encode(@Nullable Object value) {
@@ -48,12 +84,12 @@ public final class ValueCodec {
         if (steps != null) {
             return steps.bytes;
         }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(32);
+        Output out = new Output();
         encode(value, out);
-        return out.toByteArray();
+        return Arrays.copyOf(out.bytes, out.size);
     }
 
-    private static void encode(@Nullable Object value, ByteArrayOutputStream out) {
+    private static void encode(@Nullable Object value, Output out) {
         if (value == null) {
             out.write(NULL);
         } else if (value instanceof String s) {
@@ -80,9 +116,19 @@ public final class ValueCodec {
         }
     }
 
-    private static void encodeMany(Object value, ByteArrayOutputStream out) {
+    private static void encodeMany(Object value, Output out) {
         if (value instanceof List<?> list) {
-            many(LIST, encodeAll(list), out);
+            out.write(LIST);
+            for (Object element : list) {
+                int start = out.beginElement();
+                PackedSteps steps = PackedSteps.of(element);
+                if (steps == null) {
+                    encode(element, out);
+                } else {
+                    out.writeBytes(steps.bytes);
+                }
+                out.endElement(start);
+            }
         } else if (value instanceof Set<?> set) {
             List<byte[]> elements = encodeAll(set);
             elements.sort(Arrays::compare);
@@ -124,19 +170,18 @@ public final class ValueCodec {
         return encoded;
     }
 
-    private static void whole(long value, ByteArrayOutputStream out) {
+    private static void whole(long value, Output out) {
         out.write(LONG);
         eightBytes(value, out);
     }
 
-    private static void eightBytes(long value, ByteArrayOutputStream out) {
-        out.writeBytes(ByteBuffer.allocate(8)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(value)
-                .array());
+    private static void eightBytes(long value, Output out) {
+        for (int shift = 0; shift < Long.SIZE; shift += 8) {
+            out.write((int) (value >> shift));
+        }
     }
 
-    private static void string(String text, ByteArrayOutputStream out) {
+    private static void string(String text, Output out) {
         if (isWellFormed(text)) {
             text(STRING, text, out);
             return;
@@ -169,16 +214,17 @@ public final class ValueCodec {
         return text.toString();
     }
 
-    private static void text(byte tag, String text, ByteArrayOutputStream out) {
+    private static void text(byte tag, String text, Output out) {
         out.write(tag);
         out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void many(byte tag, List<byte[]> elements, ByteArrayOutputStream out) {
+    private static void many(byte tag, List<byte[]> elements, Output out) {
         out.write(tag);
         for (byte[] element : elements) {
-            out.writeBytes(ByteBuffer.allocate(4).putInt(element.length).array());
+            int start = out.beginElement();
             out.writeBytes(element);
+            out.endElement(start);
         }
     }
 
@@ -188,10 +234,10 @@ public final class ValueCodec {
             case NULL -> null;
             case STRING -> text(bytes, content, to);
             case CHARS -> chars(bytes, content, to);
-            case LONG -> wholeAt(bytes, content);
+            case LONG -> ByteSearch.word(bytes, content);
             case TRUE -> true;
             case FALSE -> false;
-            case DOUBLE -> Double.longBitsToDouble(wholeAt(bytes, content));
+            case DOUBLE -> Double.longBitsToDouble(ByteSearch.word(bytes, content));
             case BIG_INTEGER -> new BigInteger(text(bytes, content, to));
             case BIG_DECIMAL -> new BigDecimal(text(bytes, content, to));
             case EDN -> new EdnText(text(bytes, content, to));
@@ -207,14 +253,10 @@ public final class ValueCodec {
         return new String(bytes, from, to - from, StandardCharsets.UTF_8);
     }
 
-    private static long wholeAt(byte[] bytes, int at) {
-        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(at);
-    }
-
     private static List<@Nullable Object> elements(byte[] bytes, int from, int to) {
-        List<@Nullable Object> elements = new ArrayList<>();
+        List<@Nullable Object> elements = new ArrayList<>(4);
         for (int at = from; at < to; ) {
-            int length = ByteBuffer.wrap(bytes).getInt(at);
+            int length = (int) LENGTHS.get(bytes, at);
             elements.add(decode(bytes, at + 4, at + 4 + length));
             at += 4 + length;
         }

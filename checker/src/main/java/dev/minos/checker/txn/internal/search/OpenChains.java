@@ -27,6 +27,11 @@ final class OpenChains {
     /** By chain, the sum of the positions at which it is expected to start and end. */
     private final int[] estimate;
 
+    /** During {@link #overlaps}: the chains that another of their key follows, and by chain that other one. */
+    private final BitSet followed = new BitSet();
+
+    private final int[] successor;
+
     OpenChains(Observations seen, View view, TopologicalOrder order, Effort effort) {
         this.seen = seen;
         this.view = view;
@@ -38,6 +43,7 @@ final class OpenChains {
         for (int write = 0; write < last.length; write++) {
             last[write] = seen.isOpen(write) ? seen.endOfChain(write) : Writes.NONE;
         }
+        successor = new int[last.length];
         estimate = new int[last.length];
         Arrays.setAll(estimate, write -> seen.isOpen(write) ? commit(write) + end(write) : 0);
     }
@@ -97,20 +103,34 @@ final class OpenChains {
         return true;
     }
 
-    /** The neighbours that overlap, the clearest first. Keys without any are removed from the set. */
+    /**
+     * The neighbours that overlap, the clearest first. Keys without any are removed from the set. Chains are compared in the
+     * order of the history and not key by key, which would miss the processor's cache at every step.
+     */
     List<Pair> overlaps(BitSet keys) {
-        List<Pair> pairs = new ArrayList<>();
         effort.spend(1 + seen.keys() / Long.SIZE);
-        for (int key = keys.nextSetBit(0); key >= 0; key = keys.nextSetBit(key + 1)) {
-            int before = pairs.size();
-            addOverlaps(key, pairs);
-            keys.set(key, pairs.size() > before);
+        keys.stream().forEach(this::findSuccessors);
+        keys.clear();
+        List<Pair> pairs = new ArrayList<>();
+        for (int one = followed.nextSetBit(0); one >= 0; one = followed.nextSetBit(one + 1)) {
+            int other = successor[one];
+            if (!precedes(one, other)) {
+                keys.set(writes.key(one));
+                int margin = estimate[other] - estimate[one];
+                pairs.add(
+                        margin > 0 || (margin == 0 && one < other)
+                                ? new Pair(one, other, margin)
+                                : new Pair(other, one, -margin));
+            }
         }
-        pairs.sort(Comparator.comparingInt(pair -> -pair.margin()));
+        followed.clear();
+        pairs.sort(Comparator.<Pair>comparingInt(pair -> -pair.margin())
+                .thenComparingInt(pair -> writes.key(pair.first()))
+                .thenComparingInt(pair -> Math.min(commit(pair.first()), commit(pair.second()))));
         return pairs;
     }
 
-    private void addOverlaps(int key, List<Pair> pairs) {
+    private void findSuccessors(int key) {
         long[] sorted = new long[seen.openByKey().size(key)];
         effort.spend(sorted.length);
         for (int i = 0; i < sorted.length; i++) {
@@ -119,15 +139,8 @@ final class OpenChains {
         }
         Arrays.sort(sorted);
         for (int i = 1; i < sorted.length; i++) {
-            int one = (int) sorted[i - 1];
-            int other = (int) sorted[i];
-            if (!precedes(one, other)) {
-                int margin = estimate[other] - estimate[one];
-                pairs.add(
-                        margin > 0 || (margin == 0 && one < other)
-                                ? new Pair(one, other, margin)
-                                : new Pair(other, one, -margin));
-            }
+            followed.set((int) sorted[i - 1]);
+            successor[(int) sorted[i - 1]] = (int) sorted[i];
         }
     }
 }
