@@ -36,6 +36,8 @@ final class FailedOperations {
     /** A rule would take these errors for flags, or spell them differently. */
     private static final String NO_PLAIN_TEXT = "true|false|\\s*|[\\[{](?!:).*";
 
+    private static final Set<String> WRITES = Set.of(Operation.WRITE, "enqueue");
+
     private FailedOperations() {}
 
     /** Reads and dequeues that may have found nothing, and compare-and-sets that may have seen another value. */
@@ -46,7 +48,7 @@ final class FailedOperations {
                 && (Models.register(options.model()) || options.model().name().matches("kv-append|queue"));
         Set<String> ofWrites = new HashSet<>();
         for (int op = 0; triesAnyRead && op < history.size(); op++) {
-            if (history.outcome(op) != Outcome.OK && history.f(op).matches("write|enqueue")) {
+            if (history.outcome(op) != Outcome.OK && WRITES.contains(history.f(op))) {
                 ofWrites.add(failure(history, op));
             }
         }

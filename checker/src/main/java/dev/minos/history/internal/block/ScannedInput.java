@@ -2,6 +2,7 @@ package dev.minos.history.internal.block;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,17 +37,23 @@ public final class ScannedInput<T> extends InputStream {
 
     /** Consumes the record that starts at the next byte; null, consuming nothing, if none does. */
     public @Nullable T take() throws IOException {
+        return take(record -> true);
+    }
+
+    /** The same, but only for a record that fits where the parser stands. */
+    public @Nullable T take(Predicate<T> fits) throws IOException {
         if (!hasBytes()) {
             return null;
         }
         while (index < block.count() && block.from(index) < at) {
             index++;
         }
-        if (index == block.count() || block.from(index) != at) {
+        T record = index == block.count() || block.from(index) != at ? null : block.record(index);
+        if (record == null || !fits.test(record)) {
             return null;
         }
-        at = block.to(index);
-        return block.record(index++);
+        at = block.to(index++);
+        return record;
     }
 
     @Override

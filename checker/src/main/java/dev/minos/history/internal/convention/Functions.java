@@ -31,6 +31,9 @@ public final class Functions {
 
     /** The name by which the built-in models know a function. */
     public static String standard(String name) {
+        if (name.equals(Operation.READ) || name.equals(Operation.WRITE)) {
+            return name;
+        }
         String f = name.toLowerCase(Locale.ROOT).substring(name.startsWith(":") ? 1 : 0);
         return switch (f) {
             case "get" -> Operation.READ;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A cache of the short ASCII words that every event repeats, so that they cost no objects. One thread. */
 public final class Words {
-    private static final int LONGEST = 16;
+    public static final int LONGEST = 16;
 
     /** A word as a string and as a keyword; the two numbers hold its bytes. */
     public record Word(String name, EdnText keyword, long high, long low) {}

@@ -3,6 +3,7 @@ package dev.minos.history.internal.format;
 import dev.minos.history.internal.block.Block;
 import dev.minos.history.internal.block.ByteSearch;
 import dev.minos.history.internal.edn.EdnScanner;
+import dev.minos.history.internal.rows.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,17 @@ import org.jspecify.annotations.Nullable;
  * {@code FastPathProperties} holds it to the general path. One thread at a time.
  */
 final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
-    /** An event, with the line ends in the white space before its map and within it. */
-    record Scanned(JepsenEvents.Raw raw, int lineEndsBefore, int lineEndsWithin) {}
+    /** An event or else its fields, with the line ends in the white space before its map and within it. */
+    record Scanned(JepsenEvents.@Nullable Raw raw, @Nullable Fields fields, int lineEndsBefore, int lineEndsWithin) {}
 
     private final EdnScanner edn = new EdnScanner();
     private final List<String> otherFields = new ArrayList<>();
+    private final Fields noFields = new Fields();
+    private final FieldMapping mapping;
+
+    EdnEventScanner(FieldMapping mapping) {
+        this.mapping = mapping;
+    }
 
     @Override
     public void scan(byte[] bytes, int length, Block<Scanned> found) {
@@ -38,6 +45,10 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
         }
         edn.skipBracket();
         int before = edn.lineEnds();
+        if (!mapping.isIdentity()) {
+            Fields fields = fields();
+            return fields == null ? null : new Scanned(null, fields, before, edn.lineEnds() - before);
+        }
         JepsenEvents.Raw raw = new JepsenEvents.Raw(0);
         otherFields.clear();
         int next = edn.skipToForm();
@@ -51,7 +62,24 @@ final class EdnEventScanner implements Block.Scanner<EdnEventScanner.Scanned> {
             return null;
         }
         edn.skipBracket();
-        return new Scanned(raw, before, edn.lineEnds() - before);
+        return new Scanned(raw, null, before, edn.lineEnds() - before);
+    }
+
+    private @Nullable Fields fields() {
+        Fields fields = noFields.copy();
+        while (edn.skipToForm() == ':' && fields.size() < JsonEventScanner.MOST_FIELDS) {
+            String name = edn.keyword().name();
+            Object content = edn.form();
+            if (content == EdnScanner.UNUSUAL || name.equals("valid?")) {
+                return null;
+            }
+            fields.put(name, content);
+        }
+        if (edn.skipToForm() != '}' || fields.isEmpty()) {
+            return null;
+        }
+        edn.skipBracket();
+        return fields;
     }
 
     /** False if the content is unusual. That includes a time that is no number, which the general path may refuse. */

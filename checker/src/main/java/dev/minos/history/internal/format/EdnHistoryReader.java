@@ -8,12 +8,14 @@ import dev.minos.history.internal.column.EdnText;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.edn.Edn;
 import dev.minos.history.internal.edn.EdnReader;
+import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads histories that are EDN maps: Jepsen's {@code history.edn} and Porcupine's logs. One thread, one file. */
@@ -34,7 +36,7 @@ public final class EdnHistoryReader {
             InputStream in, ReadOptions reading, Format format, BlockOptions options, FieldMapping mapping) {
         this.mapping = mapping;
         this.format = format;
-        input = new ScannedInput<>(in, '}', options, EdnEventScanner::new);
+        input = new ScannedInput<>(in, '}', options, () -> new EdnEventScanner(mapping));
         text = new RecordReader(input);
         edn = new EdnReader(text);
         events = new JepsenEvents(reading, format, mapping);
@@ -51,8 +53,7 @@ public final class EdnHistoryReader {
                     text.startRecord(line);
                     edn.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
                     text.addLines(scanned.lineEndsBefore() + scanned.lineEndsWithin());
-                    scanned.raw().line = line;
-                    events.add(scanned.raw());
+                    add(line, scanned);
                     continue;
                 }
                 int c = edn.skipToForm();
@@ -64,7 +65,7 @@ public final class EdnHistoryReader {
                 } else if (c < 0) {
                     break;
                 } else {
-                    add(line, edn.next());
+                    addForm(line, edn.next());
                 }
             }
             if (closer != NO_CLOSER) {
@@ -93,7 +94,17 @@ public final class EdnHistoryReader {
         return first == '[' ? ']' : ')';
     }
 
-    private void add(long line, @Nullable Object form) {
+    private void add(long line, EdnEventScanner.Scanned scanned) {
+        JepsenEvents.Raw raw = scanned.raw();
+        if (raw == null) {
+            add(line, Objects.requireNonNull(scanned.fields()));
+        } else {
+            raw.line = line;
+            events.add(raw);
+        }
+    }
+
+    private void addForm(long line, @Nullable Object form) {
         if (form == EdnReader.END) {
             return; // a comment or a discarded form was the last
         }
@@ -110,7 +121,11 @@ public final class EdnHistoryReader {
                 fields.put(field.text().substring(1), entry.getValue());
             }
         }
-        Map<String, @Nullable Object> mapped = mapping.apply(line, fields);
+        add(line, mapping.adopt(fields));
+    }
+
+    private void add(long line, Fields fields) {
+        Fields mapped = mapping.apply(line, fields);
         if (mapped != null) {
             JepsenEvents.Raw raw = new JepsenEvents.Raw(line);
             mapped.forEach(raw::put);

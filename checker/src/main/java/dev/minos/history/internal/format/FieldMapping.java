@@ -10,8 +10,8 @@ import dev.minos.history.internal.convention.IndependentValue;
 import dev.minos.history.internal.format.OutcomeRules.Completion;
 import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.CsvTable;
+import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Header;
-import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.text.BadInput;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +34,9 @@ public final class FieldMapping implements CsvTable.Mapping {
 
     private final List<FieldRule> rules = new ArrayList<>();
     private final Keys keys;
+    private final boolean namesOutput;
+    private final boolean namesOutcome;
+    private final boolean namesNew;
     private final List<RuleMatcher> matchers = new ArrayList<>();
     private final OutcomeRules outcomes;
     private final List<String> unexplained = new ArrayList<>();
@@ -41,37 +44,66 @@ public final class FieldMapping implements CsvTable.Mapping {
     /** The fields that lost their content, each with the meaning whose field was null. */
     private final Map<String, String> erased = new TreeMap<>();
 
-    private final Map<List<String>, Header> headers = new HashMap<>();
+    private final Set<String> meanings = new HashSet<>();
+
+    /** The paths of the maps and lists that hold a field of a rule. */
+    private final Set<String> parents = new HashSet<>();
+
+    private final Fields noFields = new Fields();
     private final Map<String, Long> processes = new LinkedHashMap<>();
-    private final Map<String, String> openFunctions = new HashMap<>();
-    private final Map<String, @Nullable Object> openValues = new HashMap<>();
-    private @Nullable ObjLongConsumer<Map<String, @Nullable Object>> observer;
+
+    /** By the name of a process, and by each number that has such a name. */
+    private final Map<Object, Client> clients = new HashMap<>();
+
+    private @Nullable ObjLongConsumer<Fields> observer;
     private @Nullable Boolean ofRows;
     private boolean hasInvocations;
     private boolean hasEmptyReads;
     private boolean isSampling;
     private long linesBefore;
 
+    /** What is remembered of a process that records events. */
+    private static final class Client {
+        /** Null unless it has a name in place of a number. */
+        @Nullable
+        Long number;
+
+        @Nullable
+        String function;
+
+        @Nullable
+        Object value;
+    }
+
     public FieldMapping(List<String> rules, Keys keys) {
         for (String rule : rules) {
             this.rules.add(FieldRule.parse(rule));
         }
         for (FieldRule rule : this.rules) {
+            meanings.add(rule.meaning());
+            for (int dot = rule.field().indexOf('.');
+                    dot >= 0;
+                    dot = rule.field().indexOf('.', dot + 1)) {
+                parents.add(rule.field().substring(0, dot));
+            }
             if (!rule.renames()) {
                 matchers.add(new RuleMatcher(rule, this.rules));
             }
         }
         this.keys = keys;
+        namesOutput = has("output");
+        namesOutcome = has("outcome");
+        namesNew = has("new");
         outcomes = new OutcomeRules(this.rules);
     }
 
     /** The observer receives the records and their lines in place of the reader. */
-    void divert(ObjLongConsumer<Map<String, @Nullable Object>> to) {
+    void divert(ObjLongConsumer<Fields> to) {
         observer = to;
     }
 
     /** The same for a sample of the file, in which unknown outcomes stay as they are. */
-    void sample(ObjLongConsumer<Map<String, @Nullable Object>> to) {
+    void sample(ObjLongConsumer<Fields> to) {
         observer = to;
         isSampling = true;
     }
@@ -99,13 +131,17 @@ public final class FieldMapping implements CsvTable.Mapping {
     }
 
     boolean has(String meaning) {
-        return !rules.isEmpty()
-                && rules.stream().anyMatch(rule -> rule.meaning().equals(meaning));
+        return meanings.contains(meaning);
+    }
+
+    /** The fields of a record that no scanner has read. */
+    Fields adopt(Map<String, @Nullable Object> record) {
+        return noFields.adopt(record);
     }
 
     @Override
-    public @Nullable Map<String, @Nullable Object> apply(long line, Map<String, @Nullable Object> record) {
-        Map<String, @Nullable Object> mapped = rules.isEmpty() ? record : map(linesBefore + line, record);
+    public @Nullable Fields apply(long line, Fields record) {
+        Fields mapped = rules.isEmpty() ? record : map(linesBefore + line, record);
         if (observer == null) {
             return mapped;
         }
@@ -131,15 +167,20 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
     }
 
-    private Map<String, @Nullable Object> map(long line, Map<String, @Nullable Object> record) {
-        Map<String, @Nullable Object> from = new LinkedHashMap<>();
-        flatten(
-                "",
-                record,
-                (path, inner) -> rules.stream().anyMatch(rule -> rule.field().startsWith(path + ".")),
-                from);
-        Map<String, @Nullable Object> to = new LinkedHashMap<>(from);
-        Map<String, @Nullable Object> renamed = new LinkedHashMap<>();
+    private Fields flattened(Fields record) {
+        // A field without a name is opened like the record itself.
+        if (parents.isEmpty() && !record.containsKey("")) {
+            return record;
+        }
+        Map<String, @Nullable Object> flat = new LinkedHashMap<>();
+        flatten("", record, (path, inner) -> parents.contains(path), flat);
+        return adopt(flat);
+    }
+
+    /** Also adds the new names to {@code from}, so that a rule with a content may use either. */
+    private Fields renamed(Fields from) {
+        Fields to = from.copy();
+        Fields renamed = noFields.copy();
         for (FieldRule rule : rules) {
             String name = rule.meaning().equals("order") ? "time" : rule.meaning();
             if (rule.renames() && from.containsKey(rule.field())) {
@@ -158,27 +199,24 @@ public final class FieldMapping implements CsvTable.Mapping {
                 erased.put(name, name);
             }
         });
-        renamed.forEach(from::putIfAbsent);
+        if (!matchers.isEmpty()) {
+            renamed.forEach(from::putIfAbsent);
+        }
+        return to;
+    }
+
+    private Fields map(long line, Fields record) {
+        Fields from = flattened(record);
+        Fields to = renamed(from);
         boolean isRow = ofRows != null ? ofRows : !has("invoke") && JsonHistoryReader.isRow(to);
         ofRows = isRow;
-        Header header = header(to);
-        if (header.has(Column.ERROR)) {
-            from.putIfAbsent("error", to.get(header.name(Column.ERROR)));
+        Header header = to.header();
+        List<RuleMatcher> matched = matchers.isEmpty() ? List.of() : match(from, to, header);
+        if (!matched.isEmpty()) {
+            markFunction(to, isRow ? header.name(Column.F) : "f", header, matched);
         }
-        List<RuleMatcher> matched = match(from, to, header);
-        String f = isRow ? header.name(Column.F) : "f";
-        matched.stream()
-                .map(matcher -> matcher.rule.meaning())
-                .filter(Functions.KNOWN::contains)
-                .findFirst()
-                .ifPresent(word -> to.put(f, word));
-        if (Functions.QUERIES.contains(Functions.standard(FieldRule.text(to.get(f))))
-                && FieldRule.isSet(to.get(header.name(header.has(Column.RESULT) ? Column.RESULT : Column.VALUE)))) {
-            // A read that returned a value has not failed just because it leaves a flag empty.
-            matched.removeIf(
-                    matcher -> matcher.rule.meaning().equals("fail") && matcher.rule.isFlag() && !matcher.hasContent());
-        }
-        if (!Header.plain(FieldRule.text(to.get(header.name(Column.PROCESS)))).equals("nemesis")) {
+        Object process = to.get(header.name(Column.PROCESS));
+        if (process instanceof Long || !Header.plain(FieldRule.text(process)).equals("nemesis")) {
             if (isRow) {
                 markRow(line, to, header, matched);
             } else {
@@ -188,9 +226,27 @@ public final class FieldMapping implements CsvTable.Mapping {
         return to;
     }
 
+    private static void markFunction(Fields record, String f, Header header, List<RuleMatcher> matched) {
+        for (RuleMatcher matcher : matched) {
+            if (Functions.KNOWN.contains(matcher.rule.meaning())) {
+                record.put(f, matcher.rule.meaning());
+                break;
+            }
+        }
+        if (says(matched, "fail")
+                && Functions.QUERIES.contains(Functions.standard(FieldRule.text(record.get(f))))
+                && FieldRule.isSet(record.get(header.name(header.has(Column.RESULT) ? Column.RESULT : Column.VALUE)))) {
+            // A read that returned a value has not failed just because it leaves a flag empty.
+            matched.removeIf(
+                    matcher -> matcher.rule.meaning().equals("fail") && matcher.rule.isFlag() && !matcher.hasContent());
+        }
+    }
+
     /** Also removes the fields that the rules account for, so that they are not reported as ignored. */
-    private List<RuleMatcher> match(
-            Map<String, @Nullable Object> from, Map<String, @Nullable Object> to, Header header) {
+    private List<RuleMatcher> match(Fields from, Fields to, Header header) {
+        if (header.has(Column.ERROR)) {
+            from.putIfAbsent("error", to.get(header.name(Column.ERROR)));
+        }
         List<RuleMatcher> matched = new ArrayList<>();
         for (RuleMatcher matcher : matchers) {
             String field = matcher.rule.field();
@@ -208,21 +264,21 @@ public final class FieldMapping implements CsvTable.Mapping {
         return matched;
     }
 
-    @Override
-    public Header header(Map<String, ?> record) {
-        return headers.computeIfAbsent(List.copyOf(record.keySet()), Header::new);
+    private boolean readsNil(Fields record, String f) {
+        return namesOutput && record.getOrDefault("output", "") == null && Functions.QUERIES.contains(f);
     }
 
-    private boolean readsNil(Map<String, @Nullable Object> record, String f) {
-        return record.getOrDefault("output", "") == null && has("output") && Functions.QUERIES.contains(f);
-    }
-
-    private static boolean hasNullParent(Map<String, @Nullable Object> record, String path) {
-        return record.keySet().stream().anyMatch(name -> record.get(name) == null && path.startsWith(name + "."));
+    private static boolean hasNullParent(Fields record, String path) {
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (record.getOrDefault(path.substring(0, dot), "") == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Null if the value of the row is no independent {@code [key value]}. */
-    private @Nullable IndependentValue pair(Map<String, @Nullable Object> row, Header header) {
+    private @Nullable IndependentValue pair(Fields row, Header header) {
         Object value = keys == Keys.INDEPENDENT && !header.has(Column.KEY) ? row.get(header.name(Column.VALUE)) : null;
         return IndependentValue.of(Operation.READ, value instanceof String text ? CsvCells.value(text.strip()) : value);
     }
@@ -234,21 +290,29 @@ public final class FieldMapping implements CsvTable.Mapping {
     }
 
     private Completion completion(
-            long line, String f, Map<String, @Nullable Object> record, String statedField, List<RuleMatcher> matched) {
-        String stated = FieldRule.text(record.get(statedField));
+            long line,
+            String f,
+            Fields record,
+            String statedField,
+            @Nullable Object content,
+            List<RuleMatcher> matched) {
+        String stated = FieldRule.text(content);
         return new Completion(
                 line,
                 f,
                 statedField,
                 Header.plain(stated).equals("null") ? "" : stated,
-                error(record) == null ? null : header(record).name(Column.ERROR),
+                error(record) == null ? null : record.header().name(Column.ERROR),
                 matched);
     }
 
-    private @Nullable String error(Map<String, @Nullable Object> record) {
-        List<@Nullable Object> cells = new ArrayList<>(record.values());
-        cells.replaceAll(cell -> cell instanceof EdnText ? FieldRule.text(cell) : cell);
-        return new Row(0, header(record), cells).error();
+    private static @Nullable String error(Fields record) {
+        return record.header().error(position -> {
+            Object cell = record.at(position);
+            return cell == null || cell instanceof EdnText
+                    ? FieldRule.text(cell)
+                    : cell.toString().strip();
+        });
     }
 
     /** An unknown word gets a stand-in, so that the reader goes on until {@link #finish} can list all such words. */
@@ -261,7 +325,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         return isSampling || mayBeInvocation ? completion.stated() : "info";
     }
 
-    private void markRow(long line, Map<String, @Nullable Object> row, Header header, List<RuleMatcher> matched) {
+    private void markRow(long line, Fields row, Header header, List<RuleMatcher> matched) {
         String f = Functions.standard(FieldRule.text(row.get(header.name(Column.F))));
         String value = header.name(Column.VALUE);
         if (readsNil(row, f)) {
@@ -269,7 +333,8 @@ public final class FieldMapping implements CsvTable.Mapping {
             noteErased(value, pair == null ? row.get(value) : pair.value());
             hasEmptyReads = true;
         }
-        Completion completion = completion(line, f, row, header.name(Column.OUTCOME), matched);
+        String stated = header.name(Column.OUTCOME);
+        Completion completion = completion(line, f, row, stated, row.get(stated), matched);
         String outcome = outcome(completion);
         if (says(matched, outcome) || !outcome.equals(OutcomeRules.own(completion))) {
             row.put(completion.statedField(), outcome.equals("absent") ? "ok" : outcome);
@@ -283,7 +348,7 @@ public final class FieldMapping implements CsvTable.Mapping {
                 row.put(value, pair == null ? found : Arrays.asList(pair.key(), found));
             }
         } else if (outcome.equals("absent")) {
-            if (has("output") && header.has(Column.RESULT)) {
+            if (namesOutput && header.has(Column.RESULT)) {
                 hasEmptyReads = true;
             } else {
                 IndependentValue pair = pair(row, header);
@@ -296,7 +361,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
     }
 
-    private static boolean hasEnd(Map<String, @Nullable Object> row, Header header, List<RuleMatcher> matched) {
+    private static boolean hasEnd(Fields row, Header header, List<RuleMatcher> matched) {
         return matched.stream().noneMatch(matcher -> matcher.concerns(Column.END))
                 && FieldRule.time(FieldRule.text(row.get(header.name(Column.END))))
                         >= FieldRule.time(FieldRule.text(row.get(header.name(Column.START))));
@@ -313,40 +378,59 @@ public final class FieldMapping implements CsvTable.Mapping {
     }
 
     private static boolean says(List<RuleMatcher> matched, String meaning) {
-        return matched.stream().anyMatch(matcher -> matcher.rule.meaning().equals(meaning));
+        for (int i = 0; i < matched.size(); i++) {
+            if (matched.get(i).rule.meaning().equals(meaning)) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private void markEvent(long line, Map<String, @Nullable Object> event, List<RuleMatcher> matched) {
-        String process = FieldRule.text(event.get("process"));
-        if (has("process") && !process.chars().allMatch(Character::isDigit)) {
-            processes.putIfAbsent(process, (long) FIRST_NAMED_PROCESS + processes.size());
-            event.put("process", processes.get(process));
+    private Client client(@Nullable Object process) {
+        Client client = clients.get(process instanceof Long ? process : FieldRule.text(process));
+        if (client == null) {
+            String name = FieldRule.text(process);
+            client = clients.computeIfAbsent(name, unused -> new Client());
+            if (has("process") && !name.chars().allMatch(Character::isDigit)) {
+                processes.putIfAbsent(name, (long) FIRST_NAMED_PROCESS + processes.size());
+                client.number = processes.get(name);
+            }
+            clients.put(process instanceof Long ? process : name, client);
         }
-        String open = openFunctions.get(process);
-        String name = event.get("f") == null ? open : FieldRule.text(event.get("f"));
+        return client;
+    }
+
+    private void markEvent(long line, Fields event, List<RuleMatcher> matched) {
+        Client client = client(event.get("process"));
+        if (client.number != null) {
+            event.put("process", client.number);
+        }
+        String open = client.function;
+        Object written = event.get("f");
+        String name = written == null ? open : FieldRule.text(written);
         if (name == null) {
             return;
         }
         String f = Functions.standard(name);
-        boolean invokes =
-                says(matched, "invoke") || FieldRule.text(event.get("type")).equalsIgnoreCase("invoke");
+        String type = FieldRule.text(event.get("type"));
+        boolean invokes = type.equalsIgnoreCase("invoke") || says(matched, "invoke");
         // A completion may spell the function in another way.
         name = !invokes && open != null && Functions.standard(open).equals(f) ? open : name;
-        openFunctions.put(process, name);
+        client.function = name;
         event.put("f", name.startsWith(":") ? name.substring(1) : name);
         boolean readsNil = readsNil(event, f);
-        boolean hasOutput = has("output") && event.containsKey("output");
-        Object output = has("output") ? event.remove("output") : null;
-        Object stated = has("outcome") ? event.remove("outcome") : null;
-        Object replacement = has("new") ? event.remove("new") : null;
+        boolean hasOutput = namesOutput && event.containsKey("output");
+        Object output = hasOutput ? event.remove("output") : null;
+        Object stated = namesOutcome ? event.remove("outcome") : null;
+        Object replacement = namesNew ? event.remove("new") : null;
         Object value = event.get("value");
         if (f.equals(Operation.CAS) && has("expected")) {
             Object expected = event.remove("expected");
             if (invokes) {
-                openValues.put(process, value);
+                client.value = value;
                 event.put("value", Arrays.asList(expected, replacement == null ? value : replacement));
-            } else if (Objects.equals(value, openValues.get(process))
-                    && !(value instanceof Boolean && (has("new") || expected == null))) {
+            } else if (Objects.equals(value, client.value)
+                    && !(value instanceof Boolean && (namesNew || expected == null))) {
                 event.put("value", null); // It repeats the new value, and is no result.
             }
         } else if (value == null && replacement != null && invokes && !Functions.QUERIES.contains(f)) {
@@ -362,15 +446,14 @@ public final class FieldMapping implements CsvTable.Mapping {
         } else if (hasOutput && !("".equals(output) && f.equals("txn"))) {
             event.put("value", output);
         }
-        Map<String, @Nullable Object> ending = new LinkedHashMap<>(event);
-        ending.put("outcome", stated);
         boolean isInType = FieldRule.text(stated).isEmpty() && !says(matched, "return");
-        String outcome = outcome(completion(line, f, ending, isInType ? "type" : "outcome", matched));
+        String outcome =
+                outcome(completion(line, f, event, isInType ? "type" : "outcome", isInType ? type : stated, matched));
         if (!isInType && !outcome.equals("ok")) {
             event.putIfAbsent("error", error(event));
         }
         // An event that nothing marks as a completion is left for the reader to refuse.
-        if (!isInType || !FieldRule.text(event.get("type")).isEmpty() || says(matched, outcome)) {
+        if (!isInType || !type.isEmpty() || says(matched, outcome)) {
             complete(event, outcome);
             Boolean found = foundByDelete(f, outcome);
             if (found != null) {
@@ -379,7 +462,7 @@ public final class FieldMapping implements CsvTable.Mapping {
         }
     }
 
-    private static void complete(Map<String, @Nullable Object> event, String outcome) {
+    private static void complete(Fields event, String outcome) {
         switch (outcome) {
             case "absent" -> {
                 event.put("type", "ok");

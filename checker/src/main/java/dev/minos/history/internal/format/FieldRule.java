@@ -80,12 +80,15 @@ public record FieldRule(
     }
 
     public static boolean isTrue(@Nullable Object flag) {
-        return !FALSE.matcher(text(flag)).matches();
+        String text = text(flag);
+        return !text.isEmpty()
+                && !text.equals("false")
+                && (text.equals("true") || !FALSE.matcher(text).matches());
     }
 
     /** Whether the text is a known spelling of true or false. */
     public static boolean isBoolean(String text) {
-        return !isTrue(text) || TRUE.matcher(text).matches();
+        return !isTrue(text) || text.equals("true") || TRUE.matcher(text).matches();
     }
 
     @Override

@@ -50,6 +50,11 @@ public final class FormatDetection {
         }
     }
 
+    /** The first line that is not blank; empty if there is none. */
+    String firstLine() {
+        return sample.strip().lines().findFirst().orElse("");
+    }
+
     /** Null if the file is in none of the formats. */
     public @Nullable Format format() {
         if (sample.isBlank()) {

@@ -11,6 +11,7 @@ import dev.minos.history.internal.column.HistoryDraft.Trait;
 import dev.minos.history.internal.column.Sources;
 import dev.minos.history.internal.convention.Conventions;
 import dev.minos.history.internal.rows.CsvTable;
+import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
@@ -18,13 +19,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file with the reader of its format and the rules of {@code --field}.
@@ -152,7 +151,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
     }
 
     /** Passes the records of each file and their lines to the observer, up to the first error. */
-    public void sample(ObjLongConsumer<Map<String, @Nullable Object>> observer) throws IOException {
+    public void sample(ObjLongConsumer<Fields> observer) throws IOException {
         FieldMapping mapping = mapping();
         mapping.sample(observer);
         for (HistoryFile part : parts()) {
@@ -180,15 +179,13 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
         try (BufferedInputStream in = TextInput.open(file, bytesRead)) {
             FormatDetection content = new FormatDetection(TextInput.sample(in));
             Format format = options.format() == null ? content.format() : options.format();
-            BlockOptions blocks = BlockOptions.DEFAULT;
             if (!mapping.isIdentity()) {
-                blocks = new BlockOptions(blocks.blockBytes(), false);
                 format = format == Format.JSONL ? Format.JSON : format == null ? content.closestFormat() : format;
             }
             if (format == null) {
                 throw new HistoryFormatException(file.toString(), 1, content.problem());
             }
-            return read(format, in, file.toString(), options.forFile(file), blocks, mapping);
+            return read(format, in, file.toString(), options.forFile(file), BlockOptions.DEFAULT, mapping);
         } catch (ZipException | EOFException e) {
             throw damaged(file, e);
         }
@@ -230,9 +227,7 @@ public record HistoryFile(Path file, ReadOptions options, List<String> fields, L
                 case JEPSEN_EDN, PORCUPINE_KV -> new EdnHistoryReader(in, reading, format, blocks, mapping).read();
                 case JEPSEN_TXT, JEPSEN_LOG -> new JepsenLineReader(in, reading, format, blocks).read();
                 case JSON -> new JsonHistoryReader(in, reading, blocks, mapping).read();
-                case CSV ->
-                    RowHistory.of(
-                            CsvTable.read(in, mapping.isIdentity() ? null : mapping), RowHistory.Cells.CSV, reading);
+                case CSV -> RowHistory.of(CsvTable.read(in, mapping.isIdentity() ? null : mapping), reading);
                 case PLUME -> new PlumeReader(in, blocks).read();
             };
             draft.format = format;

@@ -62,6 +62,7 @@ public final class JepsenEvents {
 
     private final FieldMapping mapping;
     private final @Nullable TimeOrder byTime;
+    private final IsoTime.Parser isoTimes = new IsoTime.Parser();
     private int indexed;
 
     /** Not null if the first event of a client is an abbreviated transaction. */
@@ -122,7 +123,7 @@ public final class JepsenEvents {
 
         /** Unknown fields are the test's own, and so are optional ones with an unexpected type. */
         void put(String field, @Nullable Object content) {
-            switch (field.startsWith(FENCE) ? "token" : field) {
+            switch (field) {
                 case "process" ->
                     process = content instanceof String text && text.matches("\\d{1,9}")
                             ? (Object) Long.valueOf(text)
@@ -146,7 +147,13 @@ public final class JepsenEvents {
                     actual = content;
                     actualKnown = true;
                 }
-                default -> hasIgnoredFields |= !field.equals("exception");
+                default -> {
+                    if (field.startsWith(FENCE)) {
+                        put("token", content);
+                    } else {
+                        hasIgnoredFields |= !field.equals("exception");
+                    }
+                }
             }
         }
 
@@ -167,6 +174,11 @@ public final class JepsenEvents {
         isJson = format == Format.JSON || format == Format.JSONL;
     }
 
+    /** Only for events that are sorted by their times. */
+    TimeOrder byTime() {
+        return Objects.requireNonNull(byTime);
+    }
+
     void note(String sentence) {
         to.note(sentence);
     }
@@ -177,7 +189,7 @@ public final class JepsenEvents {
 
     HistoryDraft build() {
         if (byTime != null) {
-            byTime.replay(this::addInFull, to.columns);
+            byTime.replay(this::addInFull, to);
         }
         if (abbreviated != null) {
             abbreviated.replay(this::addInFull, to::note);
@@ -194,11 +206,11 @@ public final class JepsenEvents {
     }
 
     private long nanos(Raw raw) {
-        return nanos(raw.time, timeUnit, isJson ? "a whole number as \"time\"" : "a number as :time");
+        return nanos(raw.time, timeUnit, isoTimes, isJson ? "a whole number as \"time\"" : "a number as :time");
     }
 
     /** The time of an event. Without a unit, a whole number is in nanoseconds, and a fraction gives -1 (unknown). */
-    static long nanos(@Nullable Object time, @Nullable TimeUnit unit, String expected) {
+    static long nanos(@Nullable Object time, @Nullable TimeUnit unit, IsoTime.Parser isoTimes, String expected) {
         if (unit != null && time instanceof Number number && Double.isFinite(number.doubleValue())) {
             return Timeline.nanos(new BigDecimal(number.toString()), unit.toNanos(1));
         }
@@ -206,7 +218,7 @@ public final class JepsenEvents {
             return time instanceof Long nanos ? nanos : -1;
         }
         String text = name(time);
-        IsoTime parsed = IsoTime.parse(text.startsWith("#inst \"") ? text.substring(7, text.length() - 1) : text);
+        IsoTime parsed = isoTimes.parse(text.startsWith("#inst \"") ? text.substring(7, text.length() - 1) : text);
         if (parsed == null) {
             throw new IllegalArgumentException(
                     "expected " + expected + " (nanoseconds) or an ISO 8601 time, not " + brief(time));
@@ -215,8 +227,10 @@ public final class JepsenEvents {
     }
 
     /** The time of an event in its own unit; -1 if it has none. */
-    private static double clock(@Nullable Object time) {
-        return time instanceof Number number ? number.doubleValue() : (double) nanos(time, null, "a number as :time");
+    private double clock(@Nullable Object time) {
+        return time instanceof Number number
+                ? number.doubleValue()
+                : (double) nanos(time, null, isoTimes, "a number as :time");
     }
 
     public static boolean isType(String name) {
@@ -436,6 +450,8 @@ public final class JepsenEvents {
     static String name(@Nullable Object value) {
         if (value instanceof String text) {
             return text;
+        } else if (value instanceof Long || value instanceof Boolean) {
+            return value.toString();
         }
         String printed = value instanceof EdnText edn ? edn.text() : Edn.print(value);
         return value instanceof EdnText && printed.startsWith(":") ? printed.substring(1) : printed;

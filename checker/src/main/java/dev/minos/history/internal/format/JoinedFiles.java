@@ -8,12 +8,12 @@ import dev.minos.history.internal.format.HistoryFile.Naming;
 import dev.minos.history.internal.format.HistoryFile.Report;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
 import dev.minos.history.internal.rows.CsvTable;
+import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.TextInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class JoinedFiles {
     private final Sources sources = new Sources(new TreeMap<>(), new HashSet<>(), new ArrayList<>());
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<Long> processes = new HashSet<>();
-    private final Set<Boolean> timeForms = new HashSet<>();
+    private @Nullable Boolean hasNumbersAsTimes;
     private @Nullable Table table;
     private @Nullable Boolean ofRows;
     private long lines;
@@ -65,14 +65,22 @@ final class JoinedFiles {
     }
 
     static Report read(HistoryFile source, Naming naming, List<String> notes) throws IOException {
-        Format format = syntax(source.parts());
+        List<Start> starts = new ArrayList<>();
         for (HistoryFile part : source.parts()) {
-            requireFormat(part, format);
+            starts.add(Start.of(part));
+        }
+        Format format = starts.stream()
+                .filter(start -> !start.firstLine().isEmpty() && start.isRecognized())
+                .findFirst()
+                .orElse(starts.get(0))
+                .syntax();
+        for (Start start : starts) {
+            start.require(format);
         }
         Map<String, TornLine> refused = new HashMap<>();
         while (true) {
             try {
-                return new JoinedFiles(source, format, refused).read(naming, notes);
+                return new JoinedFiles(source, format, refused).read(starts, naming, notes);
             } catch (HistoryFormatException e) {
                 TornLine last = format == Format.CSV ? TornLine.of(e) : null;
                 if (last == null || refused.put(e.file(), last) != null) {
@@ -82,42 +90,34 @@ final class JoinedFiles {
         }
     }
 
-    private static void requireFormat(HistoryFile part, Format format) throws IOException {
-        String first = sample(part).strip().lines().findFirst().orElse("");
-        if (!first.isEmpty() && (syntax(List.of(part)) != format || !HistoryFile.hasNamedFields(format))) {
-            String problem = HistoryFile.detect(part.file()).format() == null
-                    ? "the file starts with '" + BadInput.brief(first) + "', which is no operation" + REMOVE
-                    : "--join needs files of one format: CSV, JSON or EDN";
-            throw new HistoryFormatException(part.file().toString(), 1, problem);
+    /** What the start of a file shows. */
+    private record Start(HistoryFile part, String firstLine, boolean isRecognized, Format syntax) {
+        static Start of(HistoryFile part) throws IOException {
+            FormatDetection content = HistoryFile.detect(part.file());
+            Format format = Objects.requireNonNullElseGet(part.options().format(), content::closestFormat);
+            Format syntax = switch (format) {
+                case JSONL -> Format.JSON;
+                case PORCUPINE_KV -> Format.JEPSEN_EDN;
+                default -> format;
+            };
+            return new Start(part, BadInput.brief(content.firstLine()), content.format() != null, syntax);
         }
-    }
 
-    /** That of the first file that shows one. */
-    private static Format syntax(List<HistoryFile> parts) throws IOException {
-        HistoryFile telling = parts.get(0);
-        for (HistoryFile part : parts) {
-            if (!sample(part).isBlank() && HistoryFile.detect(part.file()).format() != null) {
-                telling = part;
-                break;
+        void require(Format format) throws HistoryFormatException {
+            if (!firstLine.isEmpty() && (syntax != format || !HistoryFile.hasNamedFields(format))) {
+                String problem = isRecognized
+                        ? "--join needs files of one format: CSV, JSON or EDN"
+                        : "the file starts with '" + firstLine + "', which is no operation" + REMOVE;
+                throw new HistoryFormatException(part.file().toString(), 1, problem);
             }
         }
-        return switch (telling.format()) {
-            case JSONL -> Format.JSON;
-            case PORCUPINE_KV -> Format.JEPSEN_EDN;
-            default -> telling.format();
-        };
     }
 
-    private static String sample(HistoryFile part) throws IOException {
-        try (BufferedInputStream in = TextInput.open(part.file())) {
-            return TextInput.sample(in);
-        }
-    }
-
-    private Report read(Naming naming, List<String> furtherNotes) throws IOException {
-        for (HistoryFile part : source.parts()) {
+    private Report read(List<Start> starts, Naming naming, List<String> furtherNotes) throws IOException {
+        for (Start start : starts) {
+            HistoryFile part = start.part();
             try {
-                new Part(part).read();
+                new Part(part).read(start);
             } catch (BadInput e) {
                 throw new HistoryFormatException(part.file().toString(), e.line(), String.valueOf(e.getMessage()));
             }
@@ -134,17 +134,20 @@ final class JoinedFiles {
         private final HistoryFile part;
         private final long before = lines;
         private final Map<Long, Long> numbers = new HashMap<>();
-        private Table rows = new Table('.');
-        private @Nullable BigDecimal time;
+        private Table rows = new Table();
+
+        /** The number of the latest event of a client among those of all files. */
+        private int latest = -1;
+
         private long lineWithoutOperation;
 
         Part(HistoryFile part) {
             this.part = part;
         }
 
-        void read() throws IOException {
+        void read(Start start) throws IOException {
             sources.sorted().remove(before);
-            if (!sample(part).isBlank()) {
+            if (!start.firstLine().isEmpty()) {
                 mapping.continueAfter(before);
                 if (format == Format.CSV) {
                     readCsv();
@@ -153,7 +156,7 @@ final class JoinedFiles {
                 }
             }
             if (!rows.rows().isEmpty()) {
-                table = Objects.requireNonNullElse(table, new Table(rows.likelyDecimalMark()));
+                table = table == null ? rows.emptyCopy() : table;
                 OutcomeWords.refuseIgnoredColumn(rows.rows());
                 table.addAll(rows, before, part.file().toString());
                 lines = Math.max(
@@ -196,7 +199,7 @@ final class JoinedFiles {
             }
         }
 
-        private void add(Map<String, @Nullable Object> record, long line) {
+        private void add(Fields record, long line) {
             if (lines == before && isNoOperation(record)) {
                 lineWithoutOperation = line;
                 return;
@@ -208,14 +211,14 @@ final class JoinedFiles {
             }
             lines = before + line;
             if (ofRows) {
-                rows.add(JsonHistoryReader.row(line, mapping.header(record), record));
+                rows.add(line, record);
             } else {
                 add(JsonHistoryReader.event(lines, record));
             }
         }
 
         /** Such as the settings of the run. With rules of {@code --field}, it may be an operation that they do not fit. */
-        private boolean isNoOperation(Map<String, @Nullable Object> record) {
+        private boolean isNoOperation(Fields record) {
             return source.fields().isEmpty()
                     && Collections.disjoint(record.keySet(), Set.of("time", "type", "f"))
                     && !JsonHistoryReader.isRow(record);
@@ -223,7 +226,9 @@ final class JoinedFiles {
 
         private void add(Raw event) {
             // The unit and the origin of a number are unknown, so it cannot be compared with a date.
-            if (event.time != null && timeForms.add(event.time instanceof Number) && timeForms.size() > 1) {
+            if (event.time != null && hasNumbersAsTimes == null) {
+                hasNumbersAsTimes = event.time instanceof Number;
+            } else if (event.time != null && !Objects.equals(hasNumbersAsTimes, event.time instanceof Number)) {
                 throw new BadInput(event.line - before, "--join needs times of one form: all numbers, or all ISO 8601");
             }
             index = Math.max(index + 1, (int) event.line);
@@ -233,9 +238,9 @@ final class JoinedFiles {
             }
             events.add(event);
             if (event.process instanceof Long) {
-                BigDecimal previous = time;
-                time = TimeOrder.time(event);
-                if (previous != null && time.compareTo(previous) < 0) {
+                int previous = latest;
+                latest = events.byTime().size() - 1;
+                if (previous >= 0 && events.byTime().isEarlier(latest, previous)) {
                     sources.sorted().remove(before);
                 }
             }
@@ -259,8 +264,7 @@ final class JoinedFiles {
     }
 
     private HistoryDraft build() {
-        RowHistory.Cells cells = format == Format.CSV ? RowHistory.Cells.CSV : RowHistory.Cells.JSON;
-        HistoryDraft draft = table == null ? events.build() : RowHistory.of(table, cells, source.options());
+        HistoryDraft draft = table == null ? events.build() : RowHistory.of(table, source.options());
         if (format != Format.CSV && format != Format.JSON) {
             draft.values.markAsEdn();
             draft.keys.markAsEdn();

@@ -2,29 +2,41 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.block.Block;
 import dev.minos.history.internal.block.ByteSearch;
+import dev.minos.history.internal.rows.Fields;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path of {@link JsonHistoryReader}: finds the objects of an array that follow a comma, and that {@link
- * JsonEventScanner} can scan. One thread at a time.
+ * The fast path of {@link JsonHistoryReader}: finds the objects that {@link JsonEventScanner} can scan.
+ * One thread at a time.
  */
 final class JsonElementScanner implements Block.Scanner<JsonElementScanner.Scanned> {
-    /** An object on one line, and the line ends before it. */
-    record Scanned(JepsenEvents.Raw raw, int lineEnds) {}
+    /** An object on one line, as an event or else as its fields, and the line ends before it. */
+    record Scanned(JepsenEvents.@Nullable Raw raw, @Nullable Fields fields, boolean followsComma, int lineEnds) {}
 
     private final JsonEventScanner objects = new JsonEventScanner();
+    private final BooleanSupplier hasStandardEvents;
     private int lineEnds;
+
+    JsonElementScanner(BooleanSupplier hasStandardEvents) {
+        this.hasStandardEvents = hasStandardEvents;
+    }
 
     @Override
     public void scan(byte[] bytes, int length, Block<Scanned> found) {
+        boolean areEvents = hasStandardEvents.getAsBoolean();
         for (int from = 0, to; from < length; from = to) {
-            to = ByteSearch.indexOf(bytes, from, length, '}') + 1;
             lineEnds = 0;
-            int comma = skipBlanks(bytes, from, length);
-            if (to <= length && bytes[comma] == ',') {
-                JepsenEvents.Raw raw = objects.scan(bytes, skipBlanks(bytes, comma + 1, length), to);
-                if (raw != null) {
-                    found.add(from, to, new Scanned(raw, lineEnds));
-                }
+            int next = skipBlanks(bytes, from, length);
+            boolean followsComma = next < length && bytes[next] == ',';
+            int start = followsComma ? skipBlanks(bytes, next + 1, length) : next;
+            JepsenEvents.Raw raw = areEvents ? objects.event(bytes, start, length) : null;
+            Fields fields = areEvents ? null : objects.fields(bytes, start, length);
+            if (raw == null && fields == null) {
+                to = ByteSearch.indexOf(bytes, from, length, '}') + 1;
+            } else {
+                to = objects.position();
+                found.add(from, to, new Scanned(raw, fields, followsComma, lineEnds));
             }
         }
     }

@@ -6,12 +6,18 @@ import dev.minos.history.internal.column.PackedSteps;
 import dev.minos.history.internal.column.StepScanner;
 import dev.minos.history.internal.edn.Words;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
+import dev.minos.history.internal.rows.Fields;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for JSON events in the shape that recorders write: flat, on one line, in ASCII and without escapes. Any
+ * The fast path for JSON records in the shape that recorders write: on one line, in ASCII and without escapes. Any
  * other goes to Jackson, which also says what is wrong with it. {@code FastPathProperties} holds that they agree. One thread
  * at a time.
  */
@@ -27,6 +33,11 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
     /** So many digits always fit a long. */
     private static final int MOST_DIGITS = 18;
 
+    /** Wider and deeper records are rare. */
+    static final int MOST_FIELDS = 40;
+
+    private static final int DEEPEST = 4;
+
     private static final long INDEX = packed("index");
     private static final long TIME = packed("time");
     private static final long PROCESS = packed("process");
@@ -37,6 +48,7 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
     private static final long MODE = packed("mode");
     private static final long NODE = packed("node");
 
+    private final Fields noFields = new Fields();
     private final Words words = new Words();
     private final StepScanner steps = new StepScanner(StepScanner.Syntax.JSON);
     private byte[] buffer = new byte[0];
@@ -46,20 +58,80 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
 
     @Override
     public @Nullable Raw scan(byte[] line, int from, int to) {
-        buffer = line;
-        at = from;
-        end = to;
-        hasMergedField = false;
-        if (to - from < SHORTEST_EVENT || !take('{')) {
+        Raw raw = event(line, from, to);
+        return peek() < 0 ? raw : null;
+    }
+
+    /** The event that starts at {@code from}; null if it is unusual. */
+    @Nullable
+    Raw event(byte[] bytes, int from, int to) {
+        if (!enter(bytes, from, to)) {
             return null;
         }
+        hasMergedField = false;
         Raw raw = new Raw(0);
         do {
             if (peek() != '"' || !field(raw)) {
                 return null;
             }
         } while (take(','));
-        return take('}') && peek() < 0 ? raw : null;
+        return take('}') ? raw : null;
+    }
+
+    /** The same for a record whose names are not known: a row, or one that {@code --field} explains. */
+    @Nullable
+    Fields fields(byte[] bytes, int from, int to) {
+        Fields fields = noFields.copy();
+        return enter(bytes, from, to) && members(fields, 0) && at - from >= SHORTEST_EVENT ? fields : null;
+    }
+
+    /** Where the latest scan ended. */
+    int position() {
+        return at;
+    }
+
+    private boolean enter(byte[] bytes, int from, int to) {
+        buffer = bytes;
+        at = from;
+        end = to;
+        return to - from >= SHORTEST_EVENT && take('{');
+    }
+
+    private boolean members(Map<String, @Nullable Object> into, int depth) {
+        int count = 0;
+        do {
+            if (++count > MOST_FIELDS || peek() != '"' || !(word() instanceof String name) || !take(':')) {
+                return false;
+            }
+            boolean mayWrap = peek() == '[' && depth == 0 && JsonHistoryReader.WRAPPERS.contains(name);
+            Object content = mayWrap ? UNUSUAL : content(depth);
+            if (content == UNUSUAL) {
+                return false;
+            }
+            into.put(name, content);
+        } while (take(','));
+        return take('}');
+    }
+
+    private @Nullable Object content(int depth) {
+        int first = peek();
+        if ((first != '{' && first != '[') || depth == DEEPEST) {
+            return first == '"' ? text() : scalar();
+        }
+        at++;
+        if (first == '{') {
+            Map<String, @Nullable Object> map = new LinkedHashMap<>();
+            return take('}') || members(map, depth + 1) ? Collections.unmodifiableMap(map) : UNUSUAL;
+        }
+        List<@Nullable Object> list = new ArrayList<>(2);
+        while (!take(']')) {
+            Object element = list.isEmpty() || take(',') ? content(depth + 1) : UNUSUAL;
+            if (element == UNUSUAL) {
+                return UNUSUAL;
+            }
+            list.add(element);
+        }
+        return Collections.unmodifiableList(list);
     }
 
     /** A short name and its closing quote as one number, which is compared faster than a string. */
@@ -112,7 +184,10 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
 
     private boolean other(String field, @Nullable Object content, Raw raw) {
         // These are merged with an earlier value, whereas the general path keeps only a name's last one.
-        if (field.startsWith("err") || field.startsWith(JepsenEvents.FENCE) || field.equals("token")) {
+        if (field.startsWith("err")
+                || field.startsWith(JepsenEvents.FENCE)
+                || field.equals("token")
+                || field.endsWith("?")) {
             if (hasMergedField) {
                 return false;
             }
@@ -147,6 +222,17 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
         return skipString() ? words.of(buffer, from, at - 1).name() : UNUSUAL;
     }
 
+    /** A string whose field has no known meaning. One that ends in a digit is seldom a word that repeats. */
+    private Object text() {
+        int from = at + 1;
+        if (!skipString()) {
+            return UNUSUAL;
+        }
+        return buffer[at - 2] > '9' && at - from <= Words.LONGEST
+                ? words.of(buffer, from, at - 1).name()
+                : new String(buffer, from, at - 1 - from, StandardCharsets.ISO_8859_1);
+    }
+
     /** The caller requires a comma or a bracket after it. */
     private @Nullable Object scalar() {
         int first = peek();
@@ -158,7 +244,19 @@ final class JsonEventScanner implements LineSource.LineScanner<Raw> {
             at += 4;
             return null;
         }
+        if (first == 't' || first == 'f') {
+            return skip(first == 't' ? "true" : "false") ? (Object) (first == 't') : UNUSUAL;
+        }
         return number();
+    }
+
+    private boolean skip(String literal) {
+        for (int i = 0; i < literal.length(); i++) {
+            if (at == end || buffer[at++] != literal.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean skipString() {

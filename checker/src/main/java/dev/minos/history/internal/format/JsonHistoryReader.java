@@ -10,20 +10,20 @@ import dev.minos.history.internal.block.ScannedInput;
 import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.edn.EdnReader;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Header;
-import dev.minos.history.internal.rows.Row;
 import dev.minos.history.internal.rows.Table;
 import dev.minos.history.internal.text.BadInput;
 import dev.minos.history.internal.text.JsonErrors;
 import dev.minos.history.internal.text.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +39,13 @@ public final class JsonHistoryReader {
     private final JsonParser parser;
     private final ReadOptions reading;
     private final JepsenEvents events;
-    private final Table table = new Table('.');
+    private final Table table = new Table();
     private final FieldMapping mapping;
     private boolean started;
     private boolean ofRows;
+
+    /** Read by the threads that scan. */
+    private volatile boolean hasStandardEvents;
     /** The line ends that the parser did not see. */
     private long linesScanned;
 
@@ -50,7 +53,7 @@ public final class JsonHistoryReader {
             throws IOException {
         this.mapping = mapping;
         this.reading = reading;
-        input = new ScannedInput<>(in, '}', options, JsonElementScanner::new);
+        input = new ScannedInput<>(in, '}', options, () -> new JsonElementScanner(() -> hasStandardEvents));
         text = new RecordReader(input);
         parser = Json.lenientParser(text);
         events = new JepsenEvents(reading, Format.JSON, mapping);
@@ -81,36 +84,42 @@ public final class JsonHistoryReader {
                         array();
                     } else {
                         object();
+                        addScanned();
                     }
                 }
             } catch (JsonProcessingException e) {
                 throw new BadInput(parser.currentLocation().getLineNr() + linesScanned, JsonErrors.describe(e));
             }
         }
-        return ofRows ? RowHistory.of(table, RowHistory.Cells.JSON, reading) : events.build();
+        return ofRows ? RowHistory.of(table, reading) : events.build();
     }
 
     private void array() throws IOException {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             object();
-            if (!ofRows) {
-                addScanned();
-            }
+            addScanned();
         }
     }
 
     /** The parser stands after a closing brace, and no read goes past one, so it holds no text beyond it. */
     private void addScanned() throws IOException {
         long parsedLines = parser.currentLocation().getLineNr();
-        for (var scanned = input.take(); scanned != null; scanned = input.take()) {
+        boolean inArray = parser.getParsingContext().inArray();
+        Predicate<JsonElementScanner.Scanned> fits = scanned -> scanned.followsComma() == inArray;
+        for (var scanned = input.take(fits); scanned != null; scanned = input.take(fits)) {
             linesScanned += scanned.lineEnds();
             text.addLines(scanned.lineEnds());
+            long line = parsedLines + linesScanned;
             JepsenEvents.Raw raw = scanned.raw();
-            raw.line = parsedLines + linesScanned;
             try {
-                addEvent(raw);
+                if (raw == null) {
+                    add(line, Objects.requireNonNull(scanned.fields()));
+                } else {
+                    raw.line = line;
+                    addEvent(raw);
+                }
             } catch (IllegalArgumentException e) {
-                throw new BadInput(raw.line, String.valueOf(e.getMessage()));
+                throw new BadInput(line, String.valueOf(e.getMessage()));
             }
         }
     }
@@ -138,22 +147,26 @@ public final class JsonHistoryReader {
                     fields.put(name, values.value());
                 }
             }
-            Map<String, @Nullable Object> mapped = wraps ? null : mapping.apply(line, fields);
-            if (mapped != null) {
-                add(line, mapped);
+            if (!wraps) {
+                add(line, mapping.adopt(fields));
             }
         } catch (IllegalArgumentException e) {
             throw new BadInput(line, String.valueOf(e.getMessage()));
         }
     }
 
-    private void add(long line, Map<String, @Nullable Object> fields) {
+    private void add(long line, Fields record) {
+        Fields fields = mapping.apply(line, record);
+        if (fields == null) {
+            return;
+        }
         if (!started) {
             started = true;
             ofRows = isRow(fields);
+            hasStandardEvents = !ofRows && mapping.isIdentity();
         }
         if (ofRows) {
-            table.add(row(line, mapping.header(fields), fields));
+            table.add(line, fields);
         } else {
             addEvent(event(line, fields));
         }
@@ -178,24 +191,17 @@ public final class JsonHistoryReader {
         if (!(value instanceof String || value instanceof Double)) {
             return value;
         }
-        String text = String.valueOf(value).strip();
         return switch (name) {
-            case "type" -> text;
-            case "process", "index" ->
-                text.matches("\\d{1,19}(\\.0)?") ? EdnReader.whole(text.replace(".0", "")) : value;
-            case "time" -> text.matches("\\d{1,19}") ? EdnReader.whole(text) : value;
+            case "type" -> value.toString().strip();
+            case "process", "index" -> {
+                String text = value.toString().strip();
+                yield text.matches("\\d{1,19}(\\.0)?") ? EdnReader.whole(text.replace(".0", "")) : value;
+            }
+            case "time" -> {
+                String text = value.toString().strip();
+                yield text.length() <= 19 && text.matches("\\d+") ? EdnReader.whole(text) : value;
+            }
             default -> value;
         };
-    }
-
-    static Row row(long line, Header header, Map<String, @Nullable Object> fields) {
-        List<@Nullable Object> cells = new ArrayList<>(fields.values());
-        for (Column time : List.of(Column.START, Column.END)) {
-            // A printed BigDecimal has an exponent that would pass for a spreadsheet's rounding.
-            if (header.has(time) && cells.get(header.position(time)) instanceof BigDecimal exact) {
-                cells.set(header.position(time), exact.unscaledValue() + "e" + -exact.scale());
-            }
-        }
-        return new Row(line, header, cells);
     }
 }

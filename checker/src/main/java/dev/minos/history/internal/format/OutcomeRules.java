@@ -7,7 +7,6 @@ import dev.minos.history.internal.rows.Column;
 import dev.minos.history.internal.rows.Header;
 import dev.minos.history.internal.text.BadInput;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -62,28 +61,20 @@ public final class OutcomeRules {
         if (known == null) {
             return null;
         }
-        return word.equals(Operation.MISMATCH) ? word : known.name().toLowerCase(Locale.ROOT);
+        return switch (known) {
+            case OK -> "ok";
+            case FAIL -> word.equals(Operation.MISMATCH) ? word : "fail";
+            case INFO -> "info";
+        };
     }
 
     /** The same with the rules. After a null, {@link #report} refuses the file. */
     @Nullable
     String decide(Completion completion) {
         String own = own(completion);
-        // A false flag of success says less than a rule that explains the error.
-        boolean isExplained = completion.matched().stream()
-                .anyMatch(matcher -> matcher.concerns(Column.ERROR)
-                        && matcher.hasContent()
-                        && !matcher.rule.isFlag()
-                        && FieldRule.OUTCOMES.contains(matcher.rule.meaning())
-                        && applies(matcher, completion, own));
-        for (String outcome : FieldRule.OUTCOMES) {
-            for (RuleMatcher matcher : completion.matched()) {
-                if (matcher.rule.meaning().equals(outcome)
-                        && !(isExplained && matcher.rule.holds(null))
-                        && applies(matcher, completion, own)) {
-                    return outcome;
-                }
-            }
+        String ruled = completion.matched().isEmpty() ? null : ruled(completion, own);
+        if (ruled != null) {
+            return ruled;
         }
         if (own == null) {
             unknownWords.add(completion.stated(), " for " + BadInput.brief(completion.f()));
@@ -99,6 +90,29 @@ public final class OutcomeRules {
             }
         }
         return own;
+    }
+
+    /** The outcome of the first rule that applies; null if none does. */
+    private static @Nullable String ruled(Completion completion, @Nullable String own) {
+        // A false flag of success says less than a rule that explains the error.
+        boolean isExplained = false;
+        for (RuleMatcher matcher : completion.matched()) {
+            isExplained |= matcher.concerns(Column.ERROR)
+                    && matcher.hasContent()
+                    && !matcher.rule.isFlag()
+                    && FieldRule.OUTCOMES.contains(matcher.rule.meaning())
+                    && applies(matcher, completion, own);
+        }
+        for (String outcome : FieldRule.OUTCOMES) {
+            for (RuleMatcher matcher : completion.matched()) {
+                if (matcher.rule.meaning().equals(outcome)
+                        && !(isExplained && matcher.rule.holds(null))
+                        && applies(matcher, completion, own)) {
+                    return outcome;
+                }
+            }
+        }
+        return null;
     }
 
     private static boolean applies(RuleMatcher matcher, Completion completion, @Nullable String own) {

@@ -44,12 +44,6 @@ public final class RowHistory {
     private static final Pattern TOKEN = Pattern.compile("(?i)token|" + JepsenEvents.FENCE + ".*");
     private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
 
-    /** Whether cells have types. */
-    public enum Cells {
-        JSON,
-        CSV
-    }
-
     /** A function as it is written, and its standard name, by which the cells of a row are told apart. */
     private record Name(String written, String standard, boolean isQuery) {}
 
@@ -57,7 +51,7 @@ public final class RowHistory {
     private final HistoryDraft to = new HistoryDraft();
     private final Table table;
     private final List<Row> rows;
-    private final Cells cells;
+    private final boolean isCsv;
     private final ReadOptions.Keys keys;
     private final Timeline timeline;
     private final ProcessNumbers processes;
@@ -90,19 +84,18 @@ public final class RowHistory {
     private int lanes;
     private int skipped;
 
-    private RowHistory(Table table, Cells cells, ReadOptions reading) {
+    private RowHistory(Table table, ReadOptions reading) {
         this.table = table;
-        this.cells = cells;
+        isCsv = table.isCsv();
         keys = reading.keys();
         rows = table.rows();
-        hasAppends = cells == Cells.CSV && keys != ReadOptions.Keys.INDEPENDENT && table.hasAppends();
+        hasAppends = isCsv && keys != ReadOptions.Keys.INDEPENDENT && table.hasAppends();
         hasBrackets = hasAppends && rows.stream().anyMatch(RowHistory::addsBracket);
         timeline = new Timeline(table, reading.timeUnit());
         processes = new ProcessNumbers(rows);
-        rowPerLine = IntStream.range(1, rows.size())
-                .allMatch(r -> rows.get(r - 1).line() < rows.get(r).line());
+        rowPerLine = table.hasRowPerLine();
         output = OutcomeWords.areOutputs(rows) ? Column.OUTCOME : Column.RESULT;
-        hasOutputs = rows.stream().anyMatch(row -> row.header().has(output));
+        hasOutputs = table.has(output);
         laneOfRow = new int[rows.size()];
         instants = new int[2 * rows.size()];
         operations = new int[rows.size()];
@@ -143,10 +136,10 @@ public final class RowHistory {
         return text != null && text.startsWith("[") && row.word(Column.F).matches("append|write|put.*|set");
     }
 
-    public static HistoryDraft of(Table table, Cells cells, ReadOptions reading) {
+    public static HistoryDraft of(Table table, ReadOptions reading) {
         table.requireColumns();
         OutcomeWords.refuseIgnoredColumn(table.rows());
-        RowHistory history = new RowHistory(table, cells, reading);
+        RowHistory history = new RowHistory(table, reading);
         table.notes().forEach(history.to::note);
         return history.build();
     }
@@ -174,9 +167,11 @@ public final class RowHistory {
             to.columns.sources =
                     new Sources(new TreeMap<>(), Set.of(), List.of(new Sources.Tear(table.cutLine(), tear, true)));
         }
-        long unstated = rows.stream()
-                .filter(row -> row.text(Column.OUTCOME) == null && row.error() != null)
-                .count();
+        long unstated = !table.has(Column.ERROR)
+                ? 0
+                : rows.stream()
+                        .filter(row -> row.text(Column.OUTCOME) == null && row.error() != null)
+                        .count();
         if (unstated > 0) {
             to.note("rows with an error and no outcome are indeterminate: " + unstated + " of " + rows.size());
         }
@@ -247,8 +242,7 @@ public final class RowHistory {
                     .expecting(cell(row, Column.EXPECTED));
         } else if (row.header().has(Column.EXPECTED)) {
             to.invokePair(lane, name, key, cell(row, Column.EXPECTED), value);
-        } else if ((cells == Cells.CSV && value instanceof String text ? CsvCells.elements(text) : value)
-                        instanceof List<?> pair
+        } else if ((isCsv && value instanceof String text ? CsvCells.elements(text) : value) instanceof List<?> pair
                 && pair.size() == 2) {
             to.invokePair(lane, name, key, pair.get(0), pair.get(1));
         } else {
@@ -332,7 +326,7 @@ public final class RowHistory {
             if (text == null || text.equalsIgnoreCase("ok")) {
                 throw row.bad(Column.F, "expected a function: read, write, cas, …");
             }
-            String written = text.startsWith(":") ? text.substring(1) : text;
+            String written = (text.startsWith(":") ? text.substring(1) : text).intern();
             String standard = Functions.standard(written).intern();
             name = new Name(written, standard, Functions.QUERIES.contains(standard));
             names.put(text, name);
@@ -409,6 +403,6 @@ public final class RowHistory {
             }
             return CsvCells.spelled(row, column, hasBrackets);
         }
-        return cells == Cells.CSV ? CsvCells.value(row, column) : row.get(column);
+        return isCsv ? CsvCells.value(row, column) : row.get(column);
     }
 }

@@ -3,90 +3,119 @@ package dev.minos.history.internal.format;
 import dev.minos.history.History;
 import dev.minos.history.internal.column.Columns;
 import dev.minos.history.internal.column.EqualTimes;
+import dev.minos.history.internal.column.HistoryDraft;
 import dev.minos.history.internal.format.JepsenEvents.Raw;
+import dev.minos.history.internal.rows.IsoTime;
+import dev.minos.history.internal.rows.Times;
 import dev.minos.history.internal.text.BadInput;
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Sorts events by their times, and leaves the order of equal ones to {@link EqualTimes}. One thread, one file. */
 final class TimeOrder {
-    private record Timed(BigDecimal time, boolean completes, Raw raw, int sequence) {}
-
-    private final List<Timed> events = new ArrayList<>();
+    private final PackedEvents events = new PackedEvents();
+    private final Times times = new Times(16);
+    private final BitSet completions = new BitSet();
+    private final IsoTime.Parser isoTimes = new IsoTime.Parser();
 
     void add(Raw raw) {
-        if (raw.time == null && FieldRule.text(raw.process).equals("nemesis")) {
-            events.add(new Timed(
-                    events.isEmpty()
-                            ? BigDecimal.ZERO
-                            : events.get(events.size() - 1).time(),
-                    true,
-                    raw,
-                    events.size()));
-        } else {
-            events.add(new Timed(time(raw), !invokes(raw), raw, events.size()));
-        }
-    }
-
-    private static boolean invokes(Raw raw) {
-        return JepsenEvents.name(raw.type).equalsIgnoreCase("invoke");
-    }
-
-    static BigDecimal time(Raw raw) {
-        if (raw.time == null) {
+        boolean followsLatest = raw.time == null && FieldRule.text(raw.process).equals("nemesis");
+        if (followsLatest) {
+            times.add(size() == 0 ? BigDecimal.ZERO : times.get(size() - 1));
+        } else if (raw.time == null) {
             throw new IllegalArgumentException("the event has no time, so it cannot be ordered");
+        } else if (raw.time instanceof Number number && !(number instanceof Long)) {
+            times.add(new BigDecimal(number.toString()));
+        } else {
+            times.add(JepsenEvents.nanos(raw.time, null, isoTimes, "a number"));
         }
-        Number time =
-                raw.time instanceof Number number ? number : (Number) JepsenEvents.nanos(raw.time, null, "a number");
-        return new BigDecimal(time.toString());
+        if (followsLatest || !JepsenEvents.name(raw.type).equalsIgnoreCase("invoke")) {
+            completions.set(size());
+        }
+        events.add(raw);
     }
 
-    /** Operations of one process may then overlap, so each is added under a number of its own and renamed afterwards. */
-    void replay(Consumer<Raw> to, Columns columns) {
-        events.sort(Comparator.comparing(Timed::time));
-        List<Long> processes = new ArrayList<>();
-        Map<Long, Long> open = new HashMap<>();
-        for (Timed event : events) {
-            if (event.raw().process instanceof Long process) {
-                if (event.completes() != open.containsKey(process)) {
-                    throw new BadInput(
-                            event.raw().line,
-                            "by their times, the invocations and completions of process " + process
-                                    + " do not alternate");
+    int size() {
+        return events.size();
+    }
+
+    /** Events are numbered in the order in which they were added. */
+    boolean isEarlier(int event, int other) {
+        return times.compare(event, other) < 0;
+    }
+
+    /** Operations of one process may overlap at equal times. Such a one is added under a spare number and renamed afterwards. */
+    void replay(Consumer<Raw> to, HistoryDraft draft) {
+        int[] order = new int[size()];
+        Arrays.setAll(order, event -> event);
+        Times.sort(order, times::compare);
+        int[] invocations = invocations(order);
+        Times.sort(order, (event, other) -> {
+            int byTime = times.compare(event, other);
+            return byTime != 0 ? byTime : Boolean.compare(completions.get(event), completions.get(other));
+        });
+        int[] processes = new int[size() - completions.cardinality()];
+        int spare = Integer.MAX_VALUE;
+        for (int event : order) {
+            Raw raw = events.get(event);
+            if (raw.process instanceof Long process) {
+                if (!completions.get(event)) {
+                    int number = process.intValue();
+                    processes[draft.size()] = number;
+                    while (number < 0 || draft.openRow(number) >= 0) {
+                        number = spare--;
+                    }
+                    invocations[event] = number;
                 }
-                open.putIfAbsent(process, (long) processes.size());
-                processes.add(process);
-                event.raw().process = event.completes() ? open.remove(process) : open.get(process);
+                raw.process = (long) invocations[completions.get(event) ? invocations[event] : event];
             }
-        }
-        events.sort(Comparator.comparing(Timed::time).thenComparing(Timed::completes));
-        for (Timed event : events) {
             try {
-                to.accept(event.raw());
+                to.accept(raw);
             } catch (IllegalArgumentException e) {
-                throw new BadInput(event.raw().line, String.valueOf(e.getMessage()));
+                throw new BadInput(raw.line, String.valueOf(e.getMessage()));
             }
         }
-        int[] instants = new int[events.size()];
+        settle(order, processes, draft.columns);
+    }
+
+    /** Gives each operation its process, and the history its equal times. */
+    private void settle(int[] order, int[] processes, Columns columns) {
+        int[] instants = new int[size()];
         for (int i = 1; i < instants.length; i++) {
-            boolean isLater = events.get(i).time().compareTo(events.get(i - 1).time()) > 0;
-            instants[i] = instants[i - 1] + (isLater ? 1 : 0);
+            instants[i] = instants[i - 1] + (isEarlier(order[i - 1], order[i]) ? 1 : 0);
         }
         int[] clients = new int[instants.length];
         for (int row = 0; row < columns.size; row++) {
-            int process = processes.get(columns.process.get(row)).intValue();
+            int process = processes[row];
             columns.process.set(row, process);
             clients[columns.invoked.get(row)] = process;
             if (columns.ended.get(row) != History.NEVER) {
                 clients[columns.ended.get(row)] = process;
             }
         }
-        columns.ties = new EqualTimes(
-                instants, clients, events.stream().mapToInt(Timed::sequence).toArray());
+        columns.ties = new EqualTimes(instants, clients, order);
+    }
+
+    /** Returns for each completion its invocation. {@link #replay} puts the number of its process in an invocation's place. */
+    private int[] invocations(int[] order) {
+        int[] invocations = new int[order.length];
+        Map<Long, Integer> open = new HashMap<>();
+        for (int event : order) {
+            if (events.process(event) instanceof Long process) {
+                Integer invoked = completions.get(event) ? open.remove(process) : open.put(process, event);
+                if (completions.get(event) != (invoked != null)) {
+                    throw new BadInput(
+                            events.get(event).line,
+                            "by their times, the invocations and completions of process " + process
+                                    + " do not alternate");
+                }
+                invocations[event] = invoked == null ? 0 : invoked;
+            }
+        }
+        return invocations;
     }
 }

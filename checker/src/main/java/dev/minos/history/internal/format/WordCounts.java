@@ -2,6 +2,7 @@ package dev.minos.history.internal.format;
 
 import dev.minos.history.internal.text.BadInput;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -9,7 +10,9 @@ import java.util.StringJoiner;
 final class WordCounts {
     private static final int MOST = 12;
 
-    private final Map<String, Integer> counts = new LinkedHashMap<>();
+    /** By the word and its context. */
+    private final Map<List<String>, Integer> counts = new LinkedHashMap<>();
+
     private int others;
 
     void add(String word) {
@@ -18,7 +21,7 @@ final class WordCounts {
 
     /** The same word is counted separately for each context, which is printed after it. */
     void add(String word, String context) {
-        String entry = "'" + BadInput.brief(word) + "'" + context;
+        List<String> entry = List.of(BadInput.brief(word), context);
         if (counts.size() < MOST || counts.containsKey(entry)) {
             counts.merge(entry, 1, Integer::sum);
         } else {
@@ -33,7 +36,7 @@ final class WordCounts {
     @Override
     public String toString() {
         StringJoiner text = new StringJoiner(", ", "", others == 0 ? "" : ", others (" + others + ")");
-        counts.forEach((entry, count) -> text.add(entry + " (" + count + ")"));
+        counts.forEach((entry, count) -> text.add("'" + entry.get(0) + "'" + entry.get(1) + " (" + count + ")"));
         return text.toString();
     }
 }

@@ -4,6 +4,7 @@ import dev.minos.history.internal.convention.Functions;
 import dev.minos.history.internal.format.FieldMapping;
 import dev.minos.history.internal.format.FieldRule;
 import dev.minos.history.internal.rows.Column;
+import dev.minos.history.internal.rows.Fields;
 import dev.minos.history.internal.rows.Header;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first records of a file as flat text, and later ones of a new shape, such as a rare timeout. One thread. */
-final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>> {
+final class FieldSample implements ObjLongConsumer<Fields> {
     static final int FIRST = 1_000;
     static final int MOST_FIELDS = 40;
     static final int MOST_READ = 200_000;
@@ -34,7 +35,7 @@ final class FieldSample implements ObjLongConsumer<Map<String, @Nullable Object>
     }
 
     @Override
-    public void accept(Map<String, @Nullable Object> record, long line) {
+    public void accept(Fields record, long line) {
         if (++read > mostRead || records.size() > 5 * FIRST) {
             throw new Complete();
         }

@@ -4,21 +4,18 @@ import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import java.util.Arrays;
 
-/** Makes the cells of each record from FastCSV's characters, without a string for a text that repeats. One thread, one file. */
-final class CsvRecords extends AbstractBaseCsvCallbackHandler<Cell[]> {
+/** Makes the codes of each record's cells from FastCSV's characters, without strings. One thread, one file. */
+final class CsvRecords extends AbstractBaseCsvCallbackHandler<int[]> {
     static final int MOST_COLUMNS = 16_384;
 
-    private static final int RECENT_BITS = 14;
-    /** Larger numbers are mostly times, which would only displace the cells that repeat. */
-    private static final long LARGEST_SHARED = 9_999;
-
-    private final Cell empty = new Cell("");
-    /** The latest cell of each hash. */
-    private final Cell[] recent = new Cell[1 << RECENT_BITS];
-
-    private Cell[] cells = new Cell[16];
+    private final Cells cells;
+    private int[] codes = new int[16];
     private int lineEnds;
     private boolean isPadded;
+
+    CsvRecords(Cells cells) {
+        this.cells = cells;
+    }
 
     /** How many line ends the cells of the latest record hold. */
     int lineEnds() {
@@ -38,7 +35,7 @@ final class CsvRecords extends AbstractBaseCsvCallbackHandler<Cell[]> {
 
     @Override
     protected void handleEmpty() {
-        cells[0] = empty;
+        codes[0] = cells.add("");
     }
 
     @Override
@@ -46,66 +43,18 @@ final class CsvRecords extends AbstractBaseCsvCallbackHandler<Cell[]> {
         if (position == MOST_COLUMNS) {
             throw new CsvParseException("too many fields");
         }
-        if (position == cells.length) {
-            cells = Arrays.copyOf(cells, 2 * position);
+        if (position == codes.length) {
+            codes = Arrays.copyOf(codes, 2 * position);
         }
-        cells[position] = length == 0 ? empty : cell(buffer, from, from + length);
+        codes[position] = cells.add(buffer, from, from + length);
+        isPadded |= length > 0 && (Padding.is(buffer[from]) || Padding.is(buffer[from + length - 1]));
         for (int i = from; isQuoted && i < from + length; i++) {
             lineEnds += buffer[i] == '\n' ? 1 : 0;
         }
     }
 
     @Override
-    protected Cell[] buildRecord() {
-        Cell[] record = new Cell[getFieldCount()];
-        System.arraycopy(cells, 0, record, 0, record.length);
-        return record;
-    }
-
-    private Cell cell(char[] buffer, int from, int to) {
-        long whole = whole(buffer, from, to);
-        if (whole > LARGEST_SHARED) {
-            return new Cell(whole);
-        }
-        isPadded |= Padding.is(buffer[from]) || Padding.is(buffer[to - 1]);
-        int hash = 0;
-        for (int i = from; i < to; i++) {
-            hash = (hash + buffer[i]) * 0x9E3779B9;
-        }
-        int slot = hash >>> Integer.SIZE - RECENT_BITS;
-        Cell cell = recent[slot];
-        if (cell == null || !(whole == Cell.NOT_WHOLE ? spells(cell, buffer, from, to) : cell.whole == whole)) {
-            cell = whole == Cell.NOT_WHOLE ? new Cell(new String(buffer, from, to - from)) : new Cell(whole);
-            recent[slot] = cell;
-        }
-        return cell;
-    }
-
-    private static boolean spells(Cell cell, char[] buffer, int from, int to) {
-        if (!(cell.content() instanceof String text) || text.length() != to - from) {
-            return false;
-        }
-        for (int i = from; i < to; i++) {
-            if (text.charAt(i - from) != buffer[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** The number, if {@link Long#toString(long)} spells it so and it is not negative. */
-    private static long whole(char[] buffer, int from, int to) {
-        if (to - from > 19 || (buffer[from] == '0' && to - from > 1)) {
-            return Cell.NOT_WHOLE;
-        }
-        long whole = 0;
-        for (int i = from; i < to; i++) {
-            int digit = buffer[i] - '0';
-            if (digit < 0 || digit > 9) {
-                return Cell.NOT_WHOLE;
-            }
-            whole = 10 * whole + digit;
-        }
-        return whole < 0 ? Cell.NOT_WHOLE : whole; // Nineteen digits can overflow only into the sign.
+    protected int[] buildRecord() {
+        return Arrays.copyOf(codes, getFieldCount());
     }
 }

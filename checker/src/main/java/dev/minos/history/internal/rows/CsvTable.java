@@ -14,12 +14,12 @@ import java.io.IOException;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads CSV as programs and spreadsheets save it. All cells stay text. One thread, one file. */
@@ -38,9 +38,17 @@ public final class CsvTable {
 
     private final Layout layout;
     private final @Nullable Mapping mapping;
+    private final Cells cells = Cells.ofTexts();
     private final Table table;
     private final Padding padding = new Padding();
     private @Nullable Header header;
+
+    /** The names of the header, without contents. */
+    private Fields blank = new Fields();
+
+    /** For each column its position among those names, in which one that repeats has one place. */
+    private int[] places = {};
+
     private @Nullable Row unterminated;
     private long shortRows;
     private long firstShortRow;
@@ -51,16 +59,13 @@ public final class CsvTable {
     /** Rewrites the cells of a row by their names; a result of null skips the row. */
     public interface Mapping {
         @Nullable
-        Map<String, @Nullable Object> apply(long line, Map<String, @Nullable Object> cells);
-
-        /** Rows with the same names share one header. */
-        Header header(Map<String, ?> cells);
+        Fields apply(long line, Fields cells);
     }
 
     private CsvTable(Layout layout, @Nullable Mapping mapping) {
         this.mapping = mapping;
         this.layout = layout;
-        table = new Table(layout.separator() == ';' ? ',' : '.');
+        table = new Table(cells, layout.separator() == ';' ? ',' : '.');
     }
 
     /** Finds the header in the start of a file; null if there is none. */
@@ -130,10 +135,10 @@ public final class CsvTable {
     }
 
     private Table read(RecordReader text) {
-        CsvRecords records = new CsvRecords();
+        CsvRecords records = new CsvRecords(cells);
         // The reader's limit is reached before this one.
         int roomy = Limits.RECORD_LENGTH + (1 << 16);
-        CsvReader<Cell[]> csv = CsvReader.builder()
+        CsvReader<int[]> csv = CsvReader.builder()
                 .fieldSeparator(layout.separator())
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
@@ -144,15 +149,15 @@ public final class CsvTable {
         csv.skipLines(layout.titleLines());
         long next = layout.titleLines() + 1L;
         try {
-            for (Cell[] record : csv) {
-                Cell last = record[record.length - 1];
-                if (last.whole == Cell.NOT_WHOLE && last.content() instanceof String end && end.endsWith(LAST_LINE)) {
+            for (int[] record : csv) {
+                int last = record[record.length - 1];
+                if (isText(last) && cells.content(last) instanceof String end && end.endsWith(LAST_LINE)) {
                     if (end.equals(LAST_LINE)) {
                         return finish();
                     }
                     break;
                 }
-                add(next, records.isPadded() ? Padding.trimmed(record) : record, record);
+                add(next, records.isPadded() ? Padding.trimmed(cells, record) : record, record);
                 next += 1 + records.lineEnds();
                 text.startRecord(next);
             }
@@ -177,19 +182,27 @@ public final class CsvTable {
                         : "text follows a closing quote; write a quote inside a quoted cell twice (\"\")");
     }
 
-    private void add(long line, Cell[] cells, Cell[] untrimmed) {
+    private void add(long line, int[] codes, int[] untrimmed) {
         Header names = header;
         if (names == null) {
-            header = header(line, Arrays.stream(cells).map(Cell::text).toList());
+            header = header(
+                    line,
+                    Arrays.stream(codes)
+                            .mapToObj(code -> cells.cell(code).text())
+                            .toList());
+            Map<String, @Nullable Object> named = new LinkedHashMap<>();
+            header.names().forEach(name -> named.put(name, null));
+            blank = blank.adopt(named);
+            places = header.names().stream().mapToInt(blank::position).toArray();
             return;
         }
         // A line end at the end of the file gives an empty record.
         unterminated = null;
-        if (isRule(cells) || repeats(names.names(), cells)) {
+        Row row = new Row(line, names, cells, codes, 0, codes.length);
+        if (isRule(row) || repeatsHeader(row)) {
             return;
         }
-        Row row = new Row(line, names, cells);
-        if (cells[0].whole == Cell.NOT_WHOLE && cells[0].text().startsWith("#")) {
+        if (isText(codes[0]) && row.at(0).text().startsWith("#")) {
             if (hasDigit(row.text(Column.START))) {
                 throw new BadInput(
                         line, "a row starts with #; delete the row if it is commented out, otherwise remove the #");
@@ -201,51 +214,57 @@ public final class CsvTable {
             table.unit(row.word(Column.START));
         } else {
             checkWidth(row);
-            if (mapping != null) {
-                addMapped(mapping, row, untrimmed);
-            } else if (cells == untrimmed) {
-                table.addShared(row);
-            } else {
-                padding.add(row, untrimmed);
-                table.add(row);
+            Fields mapped = mapping == null ? null : mapping.apply(line, named(untrimmed));
+            if (mapping == null) {
+                addTrimmed(line, names, codes, untrimmed);
+            } else if (mapped != null) {
+                int[] padded = table.codes(mapped);
+                addTrimmed(line, mapped.header(), codes == untrimmed ? padded : Padding.trimmed(cells, padded), padded);
             }
         }
     }
 
-    private static boolean isRule(Cell[] cells) {
-        for (Cell cell : cells) {
-            if (cell.whole != Cell.NOT_WHOLE || !cell.word().isEmpty()) {
+    private void addTrimmed(long line, Header names, int[] codes, int[] untrimmed) {
+        int r = table.add(line, names, codes);
+        if (codes != untrimmed) {
+            padding.add(table.rows().get(r), untrimmed);
+        }
+    }
+
+    private boolean isText(int code) {
+        return cells.whole(code) == Cells.NOT_WHOLE;
+    }
+
+    private boolean isRule(Row row) {
+        for (int at = 0; at < row.width; at++) {
+            if (!isText(row.code(at)) || !row.at(at).word().isEmpty()) {
                 return false;
             }
         }
-        return Arrays.stream(cells).allMatch(cell -> RULE.matcher(cell.text()).matches());
+        return IntStream.range(0, row.width)
+                .allMatch(at -> RULE.matcher(row.at(at).text()).matches());
     }
 
-    private static boolean repeats(List<String> names, Cell[] cells) {
+    private static boolean repeatsHeader(Row row) {
+        List<String> names = row.header().names();
         int same = 0;
-        while (same < cells.length && same < names.size() && cells[same].text().equals(names.get(same))) {
+        while (same < row.width && same < names.size() && row.at(same).text().equals(names.get(same))) {
             same++;
         }
-        return same == cells.length && same == names.size();
+        return same == row.width && same == names.size();
     }
 
-    private void addMapped(Mapping by, Row row, Cell[] untrimmed) {
-        Map<String, @Nullable Object> named = new LinkedHashMap<>();
-        for (int at = 0; at < row.header().names().size(); at++) {
-            Object content = at < untrimmed.length ? untrimmed[at].content() : null;
-            named.put(row.header().names().get(at), "".equals(content) ? null : content);
+    private Fields named(int[] codes) {
+        Fields named = blank.copy();
+        for (int at = 0; at < places.length; at++) {
+            Object content = at < codes.length ? cells.value(codes[at]) : null;
+            named.set(places[at], "".equals(content) ? null : content);
         }
-        Map<String, @Nullable Object> fields = by.apply(row.line(), named);
-        if (fields != null) {
-            Row padded = new Row(row.line(), by.header(fields), new ArrayList<>(fields.values()));
-            Row mapped = new Row(row.line(), padded.header(), Padding.trimmed(padded.cells));
-            padding.add(mapped, padded.cells);
-            table.add(mapped);
-        }
+        return named;
     }
 
-    private Header header(long line, List<String> cells) {
-        Header header = new Header(cells);
+    private Header header(long line, List<String> names) {
+        Header header = new Header(names);
         if (header.repeated() != null) {
             throw new BadInput(line, "two columns are named \"" + header.repeated() + "\"");
         }
@@ -259,7 +278,9 @@ public final class CsvTable {
 
     private static boolean isUnits(Row row) {
         return Header.unitExponent(row.word(Column.START)) >= 0
-                || (row.word(Column.F).isEmpty() && Arrays.stream(row.cells).noneMatch(cell -> hasDigit(cell.text())));
+                || (row.word(Column.F).isEmpty()
+                        && IntStream.range(0, row.width)
+                                .noneMatch(at -> hasDigit(row.at(at).text())));
     }
 
     private static boolean hasDigit(@Nullable String cell) {
@@ -268,15 +289,15 @@ public final class CsvTable {
 
     private void checkWidth(Row row) {
         int width = row.header().names().size();
-        for (int at = width; at < row.cells.length; at++) {
-            if (!row.cells[at].text().isEmpty()) {
+        for (int at = width; at < row.width; at++) {
+            if (!row.at(at).text().isEmpty()) {
                 throw new BadInput(
                         row.line(),
-                        "the row has " + row.cells.length + " cells and the header " + width
+                        "the row has " + row.width + " cells and the header " + width
                                 + "; put a cell that contains the separator in double quotes");
             }
         }
-        if (row.cells.length <= row.header().position(Column.END) && shortRows++ == 0) {
+        if (row.width <= row.header().position(Column.END) && shortRows++ == 0) {
             firstShortRow = row.line();
         }
     }
@@ -284,7 +305,7 @@ public final class CsvTable {
     /** A register's value or key is whole if no other row has a longer one that starts like it. */
     private boolean mayBeCut(Row last) {
         int at = last.header().names().size() - 1;
-        String text = at < last.cells.length ? last.cells[at].text() : "";
+        String text = last.at(at).text();
         if (text.isEmpty()) {
             return true;
         }

@@ -28,12 +28,64 @@ public record IsoTime(BigDecimal seconds, Kind kind) {
                     + " ?(?:(Z|UTC|GMT)|([+-]\\d\\d(?::?\\d\\d)?)(?: [A-Z]{3,5}(?<!AM|PM))?)?(?:\\[[\\w/+-]+])?",
             Pattern.CASE_INSENSITIVE);
 
+    /**
+     * Parses the times of one file. Most differ from the one before only in their fraction, and then the rest is not parsed
+     * again. One thread.
+     */
+    public static final class Parser {
+        private static final int MOST_DIGITS = 9;
+
+        private String beforeFraction = "";
+        private String afterFraction = "";
+        private @Nullable IsoTime second;
+
+        /** As {@link IsoTime#parse}. */
+        public @Nullable IsoTime parse(String text) {
+            IsoTime time = inSameSecond(text);
+            if (time != null) {
+                return time;
+            }
+            Matcher parts = FORM.matcher(text);
+            time = parts.matches() ? wholeSecond(parts) : null;
+            if (time == null || parts.group(7) == null) {
+                return time;
+            }
+            beforeFraction = text.substring(0, parts.start(7));
+            afterFraction = text.substring(parts.end(7));
+            second = time;
+            return time.plus(new BigDecimal("0." + parts.group(7)));
+        }
+
+        private @Nullable IsoTime inSameSecond(String text) {
+            int from = beforeFraction.length();
+            int digits = text.length() - afterFraction.length() - from;
+            if (second == null || digits < 1 || digits > MOST_DIGITS) {
+                return null;
+            }
+            long fraction = 0;
+            for (int at = from; at < from + digits; at++) {
+                int digit = text.charAt(at) - '0';
+                if (digit < 0 || digit > 9) {
+                    return null;
+                }
+                fraction = 10 * fraction + digit;
+            }
+            return text.startsWith(beforeFraction) && text.endsWith(afterFraction)
+                    ? second.plus(BigDecimal.valueOf(fraction, digits))
+                    : null;
+        }
+    }
+
     /** Null if the text is not such a time, or names a day or hour that does not exist. */
     public static @Nullable IsoTime parse(String text) {
-        Matcher time = FORM.matcher(text);
-        if (!time.matches()) {
-            return null;
-        }
+        return new Parser().parse(text);
+    }
+
+    private IsoTime plus(BigDecimal fraction) {
+        return new IsoTime(seconds.add(fraction), kind);
+    }
+
+    private static @Nullable IsoTime wholeSecond(Matcher time) {
         try {
             long seconds = LocalTime.of(number(time, 4), number(time, 5), number(time, 6))
                     .toSecondOfDay();
@@ -46,8 +98,7 @@ public record IsoTime(BigDecimal seconds, Kind kind) {
                                 .toEpochDay();
             }
             seconds -= time.group(9) == null ? 0 : ZoneOffset.of(time.group(9)).getTotalSeconds();
-            BigDecimal fraction = time.group(7) == null ? BigDecimal.ZERO : new BigDecimal("0." + time.group(7));
-            return new IsoTime(fraction.add(BigDecimal.valueOf(seconds)), kind);
+            return new IsoTime(BigDecimal.valueOf(seconds), kind);
         } catch (DateTimeException e) {
             return null;
         }

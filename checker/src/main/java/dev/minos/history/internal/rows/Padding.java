@@ -8,7 +8,7 @@ import java.util.List;
  * and {@code "b "} would not spell the text that a read returns. One thread, one file.
  */
 final class Padding {
-    private record Trimmed(Row row, int position, Cell original) {}
+    private record Trimmed(Row row, int position, int original) {}
 
     private final List<Trimmed> values = new ArrayList<>();
     private boolean isLayout;
@@ -17,13 +17,13 @@ final class Padding {
         return (c <= ' ' || c > '~') && (Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '\uFEFF');
     }
 
-    /** The cells without the padding around their texts; those that have none stay the same objects. */
-    static Cell[] trimmed(Cell[] cells) {
-        Cell[] trimmed = cells.clone();
-        for (int at = 0; at < cells.length; at++) {
-            if (cells[at].content() instanceof String text) {
+    /** The codes of the cells without the padding around their texts; those that have none stay the same. */
+    static int[] trimmed(Cells cells, int[] codes) {
+        int[] trimmed = codes.clone();
+        for (int at = 0; at < codes.length; at++) {
+            if (cells.whole(codes[at]) == Cells.NOT_WHOLE && cells.content(codes[at]) instanceof String text) {
                 String inner = trimmed(text);
-                trimmed[at] = inner.length() == text.length() ? cells[at] : new Cell(inner);
+                trimmed[at] = inner.length() == text.length() ? codes[at] : cells.add(inner);
             }
         }
         return trimmed;
@@ -42,9 +42,9 @@ final class Padding {
     }
 
     /** The row has the trimmed cells of {@code original}. */
-    void add(Row row, Cell[] original) {
+    void add(Row row, int[] original) {
         for (int at = 0; at < original.length && !isLayout; at++) {
-            if (original[at] == row.cells[at]) {
+            if (original[at] == row.code(at)) {
                 continue;
             }
             isLayout = at != row.header().position(Column.VALUE)
@@ -56,7 +56,7 @@ final class Padding {
     /** Gives the values of a table with appends their spaces back, unless other cells have spaces too. */
     void restore(Table table) {
         if (!isLayout && !values.isEmpty() && table.hasAppends()) {
-            values.forEach(value -> value.row().cells[value.position()] = value.original());
+            values.forEach(value -> value.row().replace(value.position(), value.original()));
         }
     }
 }

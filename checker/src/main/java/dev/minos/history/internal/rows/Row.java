@@ -1,7 +1,6 @@
 package dev.minos.history.internal.rows;
 
 import dev.minos.history.internal.text.BadInput;
-import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,21 +13,21 @@ public final class Row {
 
     private final long line;
     private final Header header;
-    /** In the order of the header; a row may have fewer. */
-    final Cell[] cells;
+    private final Cells cells;
 
-    /** @param contents in the order of the header; times are still text, so that no digit is lost */
-    public Row(long line, Header header, List<@Nullable Object> contents) {
-        this(line, header, new Cell[contents.size()]);
-        for (int at = 0; at < cells.length; at++) {
-            cells[at] = new Cell(contents.get(at));
-        }
-    }
+    /** From {@link #from} on, the codes of the cells in the order of the header; a row may have fewer. */
+    private final int[] codes;
 
-    Row(long line, Header header, Cell[] cells) {
+    private final int from;
+    final int width;
+
+    Row(long line, Header header, Cells cells, int[] codes, int from, int width) {
         this.line = line;
         this.header = header;
         this.cells = cells;
+        this.codes = codes;
+        this.from = from;
+        this.width = width;
     }
 
     public long line() {
@@ -39,67 +38,66 @@ public final class Row {
         return header;
     }
 
-    private @Nullable Cell at(int position) {
-        return position < 0 || position >= cells.length ? null : cells[position];
+    int code(int position) {
+        return position < 0 || position >= width ? Cells.NULL : codes[from + position];
+    }
+
+    void replace(int position, int code) {
+        codes[from + position] = code;
+    }
+
+    Cell at(int position) {
+        return cells.cell(code(position));
     }
 
     /** Null if the column is absent or the cell is empty. */
     public @Nullable Object get(Column column) {
-        Cell cell = at(header.position(column));
-        return cell == null ? null : cell.content();
+        return cells.content(code(header.position(column)));
     }
 
-    /** The same, but a text is given its type. The typing must be the same for all cells of a table. */
+    /** The same, but a text is given its type. The typing must be the same for all cells, and take plain digits for a long. */
     public @Nullable Object typed(Column column, Function<String, @Nullable Object> typing) {
-        Cell cell = at(header.position(column));
-        return cell == null ? null : cell.typed(typing);
+        int code = code(header.position(column));
+        long whole = cells.whole(code);
+        return whole == Cells.NOT_WHOLE ? cells.cell(code).typed(typing) : (Object) whole;
     }
 
-    /** The number that a CSV cell spells in plain digits, or {@link Cell#NOT_WHOLE}. */
+    /** As {@link Cells#whole(int)}. */
     long whole(Column column) {
-        Cell cell = at(header.position(column));
-        return cell == null ? Cell.NOT_WHOLE : cell.whole;
+        return cells.whole(code(header.position(column)));
     }
 
     /** The cell as text; null if it is empty. */
     public @Nullable String text(Column column) {
-        Cell cell = at(header.position(column));
-        String text = cell == null ? "" : cell.text();
+        String text = at(header.position(column)).text();
         return text.isEmpty() ? null : text;
     }
 
     /** The cell as a keyword, without case and punctuation; empty if the cell is. */
     public String word(Column column) {
-        Cell cell = at(header.position(column));
-        return cell == null ? "" : cell.word();
+        return at(header.position(column)).word();
     }
 
     /** The same for a column that was not recognized. */
     public String word(String name) {
-        Cell cell = at(header.names().indexOf(name));
-        return cell == null ? "" : cell.word();
+        return at(header.names().indexOf(name)).word();
     }
 
     /** The text of a column that was not recognized; empty if the cell is. */
     public String text(String name) {
-        Cell cell = at(header.names().indexOf(name));
-        return cell == null ? "" : cell.text();
+        return at(header.names().indexOf(name)).text();
     }
 
     /** The first error that any of its columns reports; null if there was none. */
     public @Nullable String error() {
-        for (int i = 0; i < header.errors.size(); i++) {
-            Cell cell = at(header.errors.get(i));
-            if (cell != null && !cell.text().isEmpty() && isError(cell.text())) {
-                return cell.text();
-            }
-        }
-        return null;
+        return header.errors.isEmpty()
+                ? null
+                : header.error(position -> at(position).text());
     }
 
     /** Whether this content of an error field reports an error. */
     public static boolean isError(String text) {
-        return !NO_ERROR.matcher(text).matches();
+        return !text.isEmpty() && !NO_ERROR.matcher(text).matches();
     }
 
     public boolean isAppend() {

@@ -1,55 +1,108 @@
 package dev.minos.history.internal.rows;
 
 import dev.minos.history.internal.text.BadInput;
+import java.math.BigDecimal;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The rows of one file, in the file's order. One thread. */
 public final class Table {
-    /** All rows are in memory until they are sorted, so they share the cells that repeat. */
-    private static final List<Column> REPEATING = List.of(Column.PROCESS, Column.F, Column.KEY, Column.OUTCOME);
+    /** A record has the line, the number of the header and the number of cells before the codes of these. */
+    private static final int PREFIX = 3;
 
-    private static final int MOST_SHARED = 1 << 16;
+    final Cells cells;
+    private final IntRecords records = new IntRecords();
+    private final List<Header> headers = new ArrayList<>();
+    private final Map<Header, Integer> headerNumbers = new HashMap<>();
 
-    private final Map<String, Cell> shared = new HashMap<>();
-    private final List<Row> rows = new ArrayList<>();
-    private final Set<Header> headers = new LinkedHashSet<>();
+    private final List<Row> rows = new AbstractList<>() {
+        @Override
+        public Row get(int r) {
+            int[] page = records.page(r);
+            int at = records.offset(r);
+            return new Row(page[at], headers.get(page[at + 1]), cells, page, at + PREFIX, page[at + 2]);
+        }
+
+        @Override
+        public int size() {
+            return records.size();
+        }
+    };
+
     private final List<String> notes = new ArrayList<>();
     private final char likelyDecimalMark;
     /** The number of lines before each file but the first. */
     private final List<Long> fileStarts = new ArrayList<>();
 
     private int unitExponent = -1;
+    private long latestLine;
+    private boolean hasRowPerLine = true;
     long cutLine;
 
+    /** A table of JSON values. */
+    public Table() {
+        this(Cells.ofValues(), '.');
+    }
+
     /** The decimal mark decides how {@code 1,250} and {@code 1.250} are read when no other number does. */
-    public Table(char likelyDecimalMark) {
+    Table(Cells cells, char likelyDecimalMark) {
+        this.cells = cells;
         this.likelyDecimalMark = likelyDecimalMark;
     }
 
-    /** Takes the row over. */
-    public void add(Row row) {
-        for (Column column : REPEATING) {
-            if (row.get(column) instanceof String text) {
-                int at = row.header().position(column);
-                Cell same = shared.size() < MOST_SHARED ? shared.putIfAbsent(text, row.cells[at]) : shared.get(text);
-                row.cells[at] = same == null ? row.cells[at] : same;
-            }
-        }
-        addShared(row);
+    /** Whether the cells are texts, and have no types. */
+    public boolean isCsv() {
+        return cells.areTexts();
     }
 
-    /** The same for a row that shares its cells already. */
-    void addShared(Row row) {
-        if (rows.isEmpty() || rows.get(rows.size() - 1).header() != row.header()) {
-            headers.add(row.header());
+    /** An empty table for the same kind of file. */
+    public Table emptyCopy() {
+        return new Table(cells.areTexts() ? Cells.ofTexts() : Cells.ofValues(), likelyDecimalMark);
+    }
+
+    public void add(long line, Fields fields) {
+        add(line, fields.header(), codes(fields));
+    }
+
+    int[] codes(Fields fields) {
+        Header header = fields.header();
+        int[] codes = new int[fields.size()];
+        for (int at = 0; at < codes.length; at++) {
+            Object content = fields.at(at);
+            // A printed BigDecimal has an exponent that would pass for a spreadsheet's rounding.
+            if (content instanceof BigDecimal exact
+                    && (at == header.position(Column.START) || at == header.position(Column.END))) {
+                content = exact.unscaledValue() + "e" + -exact.scale();
+            }
+            codes[at] = cells.add(content);
         }
-        rows.add(row);
+        return codes;
+    }
+
+    /** Returns the number of the row. */
+    int add(long line, Header header, int[] codes) {
+        int number = headers.size() - 1;
+        if (number < 0 || headers.get(number) != header) {
+            number = headerNumbers.computeIfAbsent(header, unused -> headers.size());
+        }
+        if (number == headers.size()) {
+            headers.add(header);
+        }
+        hasRowPerLine &= line > latestLine;
+        latestLine = line;
+        int r = records.add(PREFIX + codes.length);
+        int[] page = records.page(r);
+        int at = records.offset(r);
+        page[at] = Math.toIntExact(line);
+        page[at + 1] = number;
+        page[at + 2] = codes.length;
+        System.arraycopy(codes, 0, page, at + PREFIX, codes.length);
+        return r;
     }
 
     /** Adds the rows of another file, whose lines are counted on after {@code linesBefore}. */
@@ -62,12 +115,21 @@ public final class Table {
         if (!rows.isEmpty()) {
             fileStarts.add(linesBefore);
         }
-        other.rows.forEach(row -> addShared(new Row(linesBefore + row.line(), row.header(), row.cells)));
+        for (Row row : other.rows) {
+            int[] codes = new int[row.width];
+            Arrays.setAll(codes, at -> cells.add(other.cells.value(row.code(at))));
+            add(linesBefore + row.line(), row.header(), codes);
+        }
         other.notes.forEach(note -> notes.add(file + ": " + note));
     }
 
     public List<Row> rows() {
         return rows;
+    }
+
+    /** Whether each row starts on a later line than the one before. */
+    public boolean hasRowPerLine() {
+        return hasRowPerLine;
     }
 
     int files() {
@@ -102,11 +164,15 @@ public final class Table {
     /** A misspelled column must not pass for an empty one: without ends or values, every history is linearizable. */
     public void requireColumns() {
         for (Column column : List.of(Column.F, Column.START, Column.END, Column.VALUE)) {
-            boolean present = headers.stream().anyMatch(header -> header.has(column));
-            if (!present && !rows.isEmpty() && isNeeded(column)) {
+            if (!has(column) && !rows.isEmpty() && isNeeded(column)) {
                 throw new BadInput(rows.get(0).line(), missing(column, ignored()));
             }
         }
+    }
+
+    /** Whether some row has the column. */
+    public boolean has(Column column) {
+        return headers.stream().anyMatch(header -> header.has(column));
     }
 
     private boolean isNeeded(Column column) {
@@ -140,7 +206,7 @@ public final class Table {
         notes.add(note);
     }
 
-    public char likelyDecimalMark() {
+    char likelyDecimalMark() {
         return likelyDecimalMark;
     }
 

@@ -3,11 +3,9 @@ package dev.minos.history.internal.rows;
 import dev.minos.history.internal.text.BadInput;
 import java.math.BigDecimal;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -26,35 +24,34 @@ public final class Timeline {
     private static final BigDecimal MOST_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private final List<Row> rows;
-    /** If this is not null, {@link #texts} and {@link #times} are empty. */
-    private final @Nullable WholeTimes whole;
-
-    private final @Nullable String[] texts;
-    private final @Nullable BigDecimal[] times;
+    private final Times times;
     private final long unitNanos;
     private final int[] order;
 
     /** Refuses a time that is malformed, ambiguous or before its start with a {@link BadInput}. */
     public Timeline(Table table, @Nullable TimeUnit stated) {
         rows = table.rows();
-        whole = WholeTimes.of(rows);
-        texts = texts(whole == null ? rows : List.of());
-        IsoTime first = texts.length == 0 ? null : IsoTime.parse(Objects.requireNonNull(texts[0]));
+        for (Row row : rows) {
+            if (row.whole(Column.START) == Cells.NOT_WHOLE && row.text(Column.START) == null) {
+                throw row.bad(Column.START, "every operation needs a start time");
+            }
+        }
+        IsoTime first = rows.isEmpty() ? null : IsoTime.parse(Objects.requireNonNull(text(0)));
         times = first == null ? numbers(Notation.of(table.likelyDecimalMark())) : instants(first.kind());
         int named = first == null ? table.unitExponent() : 9;
         unitNanos = named >= 0 ? (long) Math.pow(10, named) : stated == null ? -1 : stated.toNanos(1);
         if (first == null && stated != null && stated.toNanos(1) != unitNanos && !rows.isEmpty()) {
             throw bad(0, "the file names another unit than --time-unit");
         }
-        order = whole == null ? sorted(times) : whole.sorted();
+        order = sorted(times);
         if (first != null && first.kind() == IsoTime.Kind.TIME_OF_DAY) {
             refuseMidnight();
         }
-        for (int end = 1; end < times.length; end += 2) {
-            if (times[end] != null && time(end).compareTo(time(end - 1)) < 0) {
+        for (int end = 1; end < 2 * rows.size(); end += 2) {
+            if (times.has(end) && times.compare(end, end - 1) < 0) {
                 throw bad(
                         end,
-                        "that is before the start, " + texts[end - 1]
+                        "that is before the start, " + text(end - 1)
                                 + " (an end is a time, not a duration; leave it empty if there is no end)");
             }
         }
@@ -67,23 +64,16 @@ public final class Timeline {
 
     /** Whether two events that have times have the same. */
     public boolean coincide(int event, int other) {
-        return whole == null ? time(event).compareTo(time(other)) == 0 : whole.coincide(event, other);
+        return times.compare(event, other) == 0;
     }
 
     public boolean hasEnd(int row) {
-        return hasTime(2 * row + 1);
-    }
-
-    private boolean hasTime(int event) {
-        return whole == null ? times[event] != null : whole.has(event);
+        return times.has(2 * row + 1);
     }
 
     /** Nanoseconds since the first start; -1 if the event has no time or the times have no unit. */
     public long nanos(int event) {
-        if (unitNanos < 0 || !hasTime(event)) {
-            return -1;
-        }
-        return whole == null ? nanos(time(event).subtract(time(order[0])), unitNanos) : whole.nanos(event, unitNanos);
+        return unitNanos < 0 || !times.has(event) ? -1 : times.nanos(event, order[0], unitNanos);
     }
 
     /** -1 if the time is negative or too large. */
@@ -92,110 +82,109 @@ public final class Timeline {
         return nanos.signum() < 0 || nanos.compareTo(MOST_NANOS) > 0 ? -1 : nanos.longValue();
     }
 
-    private static @Nullable String[] texts(List<Row> rows) {
-        @Nullable String[] texts = new String[2 * rows.size()];
-        for (int r = 0; r < rows.size(); r++) {
-            Row row = rows.get(r);
+    private static Column column(int event) {
+        return event % 2 == 0 ? Column.START : Column.END;
+    }
 
-            texts[2 * r] = row.text(Column.START);
-            texts[2 * r + 1] = end(row);
-            if (texts[2 * r] == null) {
-                throw row.bad(Column.START, "every operation needs a start time");
+    /** Null if the event has no time. */
+    private @Nullable String text(int event) {
+        String text = rows.get(event / 2).text(column(event));
+        boolean isNone = event % 2 == 1
+                && text != null
+                && !Character.isDigit(text.charAt(0))
+                && NO_TIME.matcher(text).matches();
+        return isNone ? null : text;
+    }
+
+    private Times instants(IsoTime.Kind kind) {
+        Times parsed = new Times(2 * rows.size());
+        IsoTime.Parser parser = new IsoTime.Parser();
+        for (int event = 0; event < 2 * rows.size(); event++) {
+            String text = text(event);
+            IsoTime time = text == null ? null : parser.parse(text);
+            if (text != null && (time == null || time.kind() != kind)) {
+                throw malformed(event);
             }
-        }
-        return texts;
-    }
-
-    /** Null if the row has none. */
-    static @Nullable String end(Row row) {
-        String end = row.text(Column.END);
-        return end == null || NO_TIME.matcher(end).matches() ? null : end;
-    }
-
-    private @Nullable BigDecimal[] instants(IsoTime.Kind kind) {
-        @Nullable BigDecimal[] parsed = new BigDecimal[texts.length];
-        int failed = parse(parsed, text -> {
-            IsoTime time = IsoTime.parse(text);
-            return time == null || time.kind() != kind ? null : time.seconds();
-        });
-        if (failed >= 0) {
-            throw malformed(failed);
+            parsed.add(time == null ? null : time.seconds());
         }
         return parsed;
     }
 
     /** One notation holds for the whole file: the one in which every time is a number. */
-    private @Nullable BigDecimal[] numbers(Notation likely) {
-        refuseRounded();
-        @Nullable BigDecimal[] usual = new BigDecimal[texts.length];
-        int usualFailed = parse(usual, likely::parse);
-        boolean otherMark = Arrays.stream(texts)
-                .anyMatch(text -> text != null && likely.other().isMarked(text));
-        if (usualFailed < 0 && !otherMark) {
+    private Times numbers(Notation likely) {
+        Times usual = new Times(2 * rows.size());
+        Reading asUsual = parse(usual, likely);
+        if (asUsual.failed() < 0 && asUsual.firstOtherMark() < 0) {
             return usual;
         }
-        @Nullable BigDecimal[] other = new BigDecimal[texts.length];
-        int otherFailed = parse(other, likely.other()::parse);
-        if (usualFailed >= 0 && otherFailed >= 0) {
-            throw malformed(Math.max(usualFailed, otherFailed));
+        Times other = new Times(2 * rows.size());
+        int otherFailed = parse(other, likely.other()).failed();
+        if (asUsual.failed() >= 0 && otherFailed >= 0) {
+            throw malformed(Math.max(asUsual.failed(), otherFailed));
         }
-        if (usualFailed < 0 && otherFailed < 0 && !Arrays.equals(sorted(usual), sorted(other))) {
-            int marked = IntStream.range(0, texts.length)
-                    .filter(event -> texts[event] != null && likely.other().isMarked(texts[event]))
-                    .findFirst()
-                    .orElseThrow();
-            throw bad(marked, "that is ambiguous (decimals or thousands); save times without thousands separators");
+        if (asUsual.failed() < 0 && otherFailed < 0 && !Arrays.equals(sorted(usual), sorted(other))) {
+            throw bad(
+                    asUsual.firstOtherMark(),
+                    "that is ambiguous (decimals or thousands); save times without thousands separators");
         }
         return otherFailed < 0 ? other : usual;
     }
 
-    /** Returns the first event whose time the parser refuses, or -1. */
-    private int parse(@Nullable BigDecimal[] into, Function<String, @Nullable BigDecimal> parser) {
-        for (int event = 0; event < texts.length; event++) {
-            String text = texts[event];
-            if (text != null) {
-                into[event] = parser.apply(text);
-                if (into[event] == null) {
-                    return event;
-                }
+    /** The first event whose time is no number in a notation, and the first with the other decimal mark; -1 for none. */
+    private record Reading(int failed, int firstOtherMark) {}
+
+    private Reading parse(Times into, Notation notation) {
+        int failed = -1;
+        int marked = -1;
+        for (int event = 0; event < 2 * rows.size(); event++) {
+            long whole = rows.get(event / 2).whole(column(event));
+            String text = whole == Cells.NOT_WHOLE ? text(event) : null;
+            if (whole != Cells.NOT_WHOLE) {
+                into.add(whole);
+            } else if (text == null) {
+                into.add(null);
+            } else {
+                refuseRounded(event, text);
+                BigDecimal number = notation.parse(text);
+                failed = failed < 0 && number == null ? event : failed;
+                marked = marked < 0 && notation.other().isMarked(text) ? event : marked;
+                into.add(number);
             }
         }
-        return -1;
+        return new Reading(failed, marked);
     }
 
     /** Rounded times make nearly all operations concurrent, and so nearly every history linearizable. */
-    private void refuseRounded() {
-        for (int event = 0; event < texts.length; event++) {
-            String text = texts[event];
-            if (text != null && text.indexOf('E') > 0 && ROUNDED.matcher(text).matches()) {
-                throw bad(event, "a spreadsheet has rounded it; format the column as text and export the times again");
-            }
+    private void refuseRounded(int event, String text) {
+        if (text.indexOf('E') > 0 && ROUNDED.matcher(text).matches()) {
+            throw bad(event, "a spreadsheet has rounded it; format the column as text and export the times again");
         }
     }
 
     private void refuseMidnight() {
         int last = order[order.length - 1];
-        if (time(last).subtract(time(order[0])).compareTo(HALF_A_DAY) > 0) {
+        if (times.get(last).subtract(times.get(order[0])).compareTo(HALF_A_DAY) > 0) {
             throw bad(last, "the times may cross midnight, so they need a date");
         }
     }
 
-    private static int[] sorted(@Nullable BigDecimal[] times) {
-        Comparator<Integer> byTime = Comparator.comparing(event -> Objects.requireNonNull(times[event]));
-        return IntStream.range(0, times.length)
-                .filter(event -> times[event] != null)
-                .boxed()
-                .sorted(byTime.thenComparingInt(event -> event % 2))
-                .mapToInt(Integer::intValue)
-                .toArray();
-    }
-
-    private BigDecimal time(int event) {
-        return Objects.requireNonNull(times[event]);
+    /** All starts are put before all ends, and the sort is stable. */
+    private int[] sorted(Times by) {
+        int[] events = new int[2 * rows.size()];
+        int count = 0;
+        for (int kind = 0; kind < 2; kind++) {
+            for (int event = kind; event < events.length; event += 2) {
+                events[count] = event;
+                count += by.has(event) ? 1 : 0;
+            }
+        }
+        events = count < events.length ? Arrays.copyOf(events, count) : events;
+        Times.sort(events, by::compare);
+        return events;
     }
 
     private BadInput malformed(int event) {
-        String text = Objects.requireNonNull(texts[event]);
+        String text = Objects.requireNonNull(text(event));
         boolean valid =
                 IsoTime.parse(text) != null || Notation.POINT.parse(text) != null || Notation.COMMA.parse(text) != null;
         return bad(
@@ -206,6 +195,6 @@ public final class Timeline {
     }
 
     private BadInput bad(int event, String problem) {
-        return rows.get(event / 2).bad(event % 2 == 0 ? Column.START : Column.END, problem);
+        return rows.get(event / 2).bad(column(event), problem);
     }
 }

@@ -16,6 +16,9 @@ import java.nio.charset.StandardCharsets;
 public class StrictReader extends Reader {
     static final int BLOCK = 1 << 13;
 
+    /** The JVM counts calls, not iterations, before it compiles a method for good. */
+    private static final int PIECE = 256;
+
     private final InputStream in;
     private final CharsetDecoder decoder;
     private final ByteBuffer bytes = ByteBuffer.allocate(BLOCK).flip();
@@ -73,6 +76,9 @@ public class StrictReader extends Reader {
             ended = count < 0;
             bytes.position(bytes.position() + Math.max(0, count)).flip();
         }
+        if (decoder.charset().equals(StandardCharsets.UTF_8) && decodeAscii()) {
+            return true;
+        }
         // No byte becomes more than one character, so the block always fits. What precedes an error is passed on first.
         if (decoder.decode(bytes, chars.clear(), ended).isError() && chars.position() == 0) {
             throw new BadInput(line, problem(decoder.charset()));
@@ -82,6 +88,40 @@ public class StrictReader extends Reader {
             line += decoded[i] == '\n' ? 1 : 0;
         }
         return chars.flip().hasRemaining();
+    }
+
+    /** Decodes the bytes and counts their lines in one pass, if all are ASCII. */
+    private boolean decodeAscii() {
+        int count = bytes.remaining();
+        int lineEnds = 0;
+        for (int from = 0; from < count && lineEnds >= 0; from += PIECE) {
+            int found =
+                    widen(bytes.array(), bytes.position() + from, chars.array(), from, Math.min(PIECE, count - from));
+            lineEnds = found < 0 ? found : lineEnds + found;
+        }
+        if (count == 0 || lineEnds < 0) {
+            return false;
+        }
+        line += lineEnds;
+        bytes.position(bytes.limit());
+        chars.clear().limit(count);
+        return true;
+    }
+
+    /** Returns the number of line ends; -1 if a byte is not ASCII. */
+    private static int widen(byte[] bytes, int from, char[] to, int offset, int count) {
+        int lineEnds = 0;
+        for (int i = 0; i < count; i++) {
+            byte next = bytes[from + i];
+            to[offset + i] = (char) next;
+            if (next <= '\n') {
+                if (next < 0) {
+                    return -1;
+                }
+                lineEnds += next == '\n' ? 1 : 0;
+            }
+        }
+        return lineEnds;
     }
 
     @Override

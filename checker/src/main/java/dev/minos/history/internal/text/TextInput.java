@@ -35,7 +35,7 @@ public final class TextInput {
         InputStream raw = counted(Files.newInputStream(file), bytesRead);
         try {
             BufferedInputStream in = new BufferedInputStream(asUtf8(unzipped(new BufferedInputStream(raw))));
-            return hasLoneCarriageReturn(sample(in))
+            return hasLoneCarriageReturn(start(in))
                     ? new BufferedInputStream(new UnixLineEndingInputStream(in, false))
                     : in;
         } catch (IOException e) {
@@ -49,10 +49,14 @@ public final class TextInput {
 
     /** The start of the text, which stays unread. */
     public static String sample(BufferedInputStream in) throws IOException {
+        return new String(start(in), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] start(BufferedInputStream in) throws IOException {
         in.mark(SAMPLE_BYTES + 1);
         byte[] sample = in.readNBytes(SAMPLE_BYTES);
         in.reset();
-        return new String(sample, StandardCharsets.UTF_8);
+        return sample;
     }
 
     private static InputStream counted(InputStream source, LongConsumer bytesRead) {
@@ -91,9 +95,9 @@ public final class TextInput {
                 : new ReaderInputStream(new StrictReader(in, charset), StandardCharsets.UTF_8);
     }
 
-    private static boolean hasLoneCarriageReturn(String sample) {
-        for (int at = sample.indexOf('\r'); at >= 0 && at + 1 < sample.length(); at = sample.indexOf('\r', at + 1)) {
-            if (sample.charAt(at + 1) != '\n') {
+    private static boolean hasLoneCarriageReturn(byte[] sample) {
+        for (int at = 0; at + 1 < sample.length; at++) {
+            if (sample[at] == '\r' && sample[at + 1] != '\n') {
                 return true;
             }
         }

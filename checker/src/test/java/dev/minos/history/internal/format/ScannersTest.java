@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.history.Format;
+import dev.minos.history.ReadOptions;
 import dev.minos.history.internal.block.BlockOptions;
 import dev.minos.history.internal.block.LineSource;
 import dev.minos.history.internal.block.ScannedInput;
@@ -12,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The usual events take the fast paths, which no comparison of results could show. */
@@ -23,11 +25,24 @@ class ScannersTest {
     void ednMapsAreScannedHoweverTheyAreLaidOut() throws IOException {
         String maps = "{:index 4, :time 91, :type :ok, :process 3, :f :cas, :value [7 [nil 2]], :node \"n1\"}\n"
                 + "{:process 0\r\n :type :invoke :f :append :key \"4\" :value \"x 0 1 y\"}";
-        var input = new ScannedInput<>(copies(maps), '}', SMALL, EdnEventScanner::new);
-        for (int i = 0; i < 2 * COPIES; i++) {
-            assertNotNull(input.take(), "map " + i);
+        for (List<String> rules : List.of(List.<String>of(), List.of("key=node"))) {
+            FieldMapping mapping = new FieldMapping(rules, ReadOptions.Keys.NONE);
+            var input = new ScannedInput<>(copies(maps), '}', SMALL, () -> new EdnEventScanner(mapping));
+            for (int i = 0; i < 2 * COPIES; i++) {
+                assertNotNull(input.take(), "map " + i);
+            }
+            assertEquals(-1, input.read());
         }
-        assertEquals(-1, input.read());
+    }
+
+    @Test
+    void jsonObjectsWithNamesOfTheirOwnAreScanned() throws IOException {
+        String rows = "\n{\"Input\":{\"Op\":1,\"Args\":[\"k\",[]]},\"Found\":true,\"Call\":3,\"Return\":5}";
+        var input =
+                new ScannedInput<>(copies(rows), '}', BlockOptions.DEFAULT, () -> new JsonElementScanner(() -> false));
+        for (int i = 0; i < COPIES; i++) {
+            assertNotNull(input.take(), "object " + i);
+        }
     }
 
     @Test

@@ -1,15 +1,16 @@
 package dev.minos.history.internal.rows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.minos.history.internal.text.BadInput;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Whole numbers and repeated cells take shortcuts, which must change nothing. */
 final class RowTimesProperties {
     private static final List<String> TEXTS = List.of(
-            "0 00 007 -1 +1 9999 10000 1.0 a ab ba \u00e9 \u0661 9223372036854775807 9223372036854775808 9999999999999999999 18446744073709551617"
+            "0 00 007 -1 +1 9999 10000 1.0 a Aa BB \u00e9 \u0661 9223372036854775807 9223372036854775808 9999999999999999999 18446744073709551617"
                     .split(" ", -1));
 
     private static Table table(CharSequence csv) throws IOException {
@@ -36,21 +37,15 @@ final class RowTimesProperties {
         long span = 1L << random.nextInt(62);
         long first = random.nextBoolean() ? 0 : Long.MAX_VALUE - 2 * span;
         StringBuilder csv = new StringBuilder("f,start,end\n");
-        boolean isValid = true;
         for (int rows = 1 + random.nextInt(30); rows > 0; rows--) {
             long start = first + random.nextLong(span);
             long end = random.nextInt(100) == 0 ? first : start + random.nextLong(span);
             String none = List.of("", "null", "-").get(random.nextInt(3));
             boolean ends = random.nextInt(5) > 0;
-            isValid &= !ends || end >= start;
             csv.append("read," + start + "@," + (ends ? end + "@" : none) + "\n");
         }
         Table whole = table(csv.toString().replace("@", ""));
         Table decimals = table(csv.toString().replace("@", ".0"));
-        assertNull(WholeTimes.of(decimals.rows()));
-        if (isValid) {
-            assertNotNull(WholeTimes.of(whole.rows()));
-        }
         TimeUnit unit = random.nextInt(5) == 0 ? null : TimeUnit.values()[random.nextInt(4)];
         assertEquals(describe(decimals, unit), describe(whole, unit), csv::toString);
     }
@@ -68,16 +63,66 @@ final class RowTimesProperties {
         }
     }
 
-    /** There are enough texts for some to have the same hash. */
-    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 500, shrinking = ShrinkingMode.OFF)
+    void timesAreSortedAndSubtractedLikeDecimals(@ForAll long seed) {
+        Random random = new Random(seed);
+        int digits = 1 + random.nextInt(64);
+        int scales = 1 + random.nextInt(22);
+        List<BigDecimal> all = new ArrayList<>();
+        Times times = new Times(1);
+        for (int count = 1 + random.nextInt(70); count > 0; count--) {
+            long unscaled = random.nextLong() >> Long.SIZE - digits;
+            int scale = random.nextInt(4) == 0 ? random.nextInt(scales) - 1 : 0;
+            all.add(BigDecimal.valueOf(unscaled, scale));
+            if (scale == 0) {
+                times.add(unscaled);
+            } else {
+                times.add(BigDecimal.valueOf(unscaled, scale));
+            }
+        }
+        int[] order = IntStream.range(0, all.size()).toArray();
+        Times.sort(order, times::compare);
+        assertEquals(
+                IntStream.range(0, all.size())
+                        .boxed()
+                        .sorted(Comparator.comparing(all::get))
+                        .toList(),
+                Arrays.stream(order).boxed().toList());
+        long unit = TimeUnit.values()[random.nextInt(5)].toNanos(1);
+        for (int event : order) {
+            assertEquals(
+                    Timeline.nanos(all.get(event).subtract(all.get(order[0])), unit),
+                    times.nanos(event, order[0], unit));
+        }
+    }
+
+    @Property(tries = 200, shrinking = ShrinkingMode.OFF)
+    void anIsoTimeDoesNotDependOnTheOneBefore(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<String> seconds = List.of("2026-03-04T10:11:12.", "2026-03-04T10:11:13.", "10:11:12,", "10:11:1");
+        List<String> fractions = List.of("", "5", "050", "123456789", "1234567891", "5x", "5+01");
+        List<String> zones = List.of("", "Z", "+01", "+01:00");
+        IsoTime.Parser parser = new IsoTime.Parser();
+        for (int i = 0; i < 100; i++) {
+            String text =
+                    seconds.get(random.nextInt(4)) + fractions.get(random.nextInt(7)) + zones.get(random.nextInt(4));
+            assertEquals(IsoTime.parse(text), parser.parse(text), text);
+        }
+    }
+
+    /** There are more texts than are shared, and some have the same hash. */
+    @Property(tries = 2, shrinking = ShrinkingMode.OFF)
     void everyCellKeepsItsText(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         List<String> values = new ArrayList<>();
         StringBuilder csv = new StringBuilder("f,value,start,end\n");
-        for (int row = 0; row < 2_000; row++) {
+        for (int row = 0; row < 120_000; row++) {
             String value = random.nextBoolean()
                     ? TEXTS.get(random.nextInt(TEXTS.size()))
-                    : Integer.toString(random.nextInt(12_000), random.nextBoolean() ? 10 : 36);
+                    : Integer.toString(random.nextInt(Integer.MAX_VALUE), random.nextInt(5) == 0 ? 10 : 36);
+            value += random.nextInt(50) == 0
+                    ? List.of("\u00e9", "\u0661", "x".repeat(250)).get(row % 3)
+                    : "";
             values.add(value);
             csv.append("write," + (random.nextInt(9) == 0 ? " " + value + " " : value) + ",1,2\n");
         }
