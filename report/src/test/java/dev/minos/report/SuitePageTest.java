@@ -35,6 +35,22 @@ class SuitePageTest {
     private record Read(String mode, boolean ok, long nanos, boolean isFinal, long ageNanos) {}
 
     @Test
+    void theCounterexampleAtTheTopIsOfTheScenarioWithTheStalestRead() throws IOException {
+        Fixtures.violated(directory.resolve("a"));
+        Path later = Fixtures.violated(directory.resolve("b"));
+        for (String file : List.of("run.json", "verdict.json")) {
+            String json = Files.readString(later.resolve(file));
+            Files.writeString(
+                    later.resolve(file),
+                    json.replace("isolated-leader", "later").replace("1800", "30000"));
+        }
+
+        String page = Files.readString(ReportPage.write(directory));
+
+        assertTrue(page.contains("id=\"top_counterexample\" class=\"benign\" data-run=\"later\""));
+    }
+
+    @Test
     void aPassedRunKeepsItsWarnings() throws IOException {
         RunFixture run = new RunFixture(directory, "calm").verdict("expected", "As expected.");
         run.mode("consistent", "linearizable", "linearizable", true)

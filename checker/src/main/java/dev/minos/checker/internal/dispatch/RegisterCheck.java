@@ -11,6 +11,7 @@ import dev.minos.checker.internal.dispatch.KeyDecider.Effort;
 import dev.minos.checker.internal.dispatch.KeyDecider.Recheck;
 import dev.minos.checker.internal.explain.Explanation;
 import dev.minos.checker.internal.explain.HeldValue;
+import dev.minos.checker.internal.explain.MostTelling;
 import dev.minos.checker.internal.explain.OtherKeys;
 import dev.minos.checker.internal.explain.ReadAge;
 import dev.minos.checker.internal.minimize.Minimizer.Task;
@@ -121,34 +122,53 @@ public final class RegisterCheck implements PartCheck.Decider {
     private KeyResult violated(int part, KeyHistory normalForm, KeyDecider decider, Decided decided, Stopwatch clock) {
         clock.decided();
         HeldValue held = new HeldValue(history, normalForm, initialValues.of(PartCheck.key(history, partition, part)));
-        Task task = new Task(normalForm, decided.finding(), Set.of());
-        Counterexample counterexample = null;
-        Recheck recheck = Recheck.NOT_DONE;
-        for (int proofs = 1; counterexample == null; proofs++) {
+        Proof proof = prove(part, held, new Task(normalForm, decided.finding(), Set.of()), decider, clock);
+        Counterexample first = proof.counterexample();
+        if (first == null) {
+            Finding bug = Finding.unknown("the checker is wrong (please report this history): the engine "
+                    + decided.engine() + " returned a counterexample that is linearizable: "
+                    + proof.smallest().history());
+            return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
+        }
+        Counterexample counterexample = MostTelling.staler(held, first)
+                .map(stalest -> prove(part, held, stalest, decider, clock))
+                .filter(second -> second.recheck() == Recheck.CONFIRMED
+                        && !second.smallest().isUnfinished())
+                .map(Proof::counterexample)
+                .filter(second -> MostTelling.weight(second) > MostTelling.weight(first))
+                .orElse(first);
+        if (boundNanos != NO_BOUND) {
+            counterexample = ReadAge.addedTo(counterexample, boundNanos);
+        }
+        return result(part, Decision.VIOLATED, normalForm, noted(decided, proof.recheck()), clock, counterexample);
+    }
+
+    /** It has no counterexample if the second check contradicts it. */
+    private record Proof(
+            SubHistory smallest, Recheck recheck, @Nullable Counterexample counterexample) {}
+
+    private Proof prove(int part, HeldValue held, Task first, KeyDecider decider, Stopwatch clock) {
+        Task task = first;
+        for (int proofs = 1; ; proofs++) {
             SubHistory smallest = decider.minimize(task, clock.read().nanos());
             KeyHistory minimal = smallest.history();
-            recheck = decider.recheck(minimal);
+            Recheck recheck = decider.recheck(minimal);
             if (recheck == Recheck.CONTRADICTED) {
-                Finding bug = Finding.unknown("the checker is wrong (please report this history): the engine "
-                        + decided.engine() + " returned a counterexample that is linearizable: " + minimal);
-                return result(part, Decision.UNKNOWN, normalForm, new Decided(bug, decided.engine()), clock, null);
+                return new Proof(smallest, recheck, null);
             }
             boolean unfinished = smallest.isUnfinished();
             Explanation explanation = new Explanation(held, operations(part), minimal, unfinished, otherKeys);
             Counterexample proposed = explanation.counterexample(decider.ofProof());
             Task better = explanation.objection(task, decider.ofProof());
             if (better == null) {
-                counterexample = proposed;
-            } else if (better.equals(task) || unfinished || proofs == MOST_PROOFS) {
-                counterexample = new Explanation(held, operations(part), minimal, unfinished, otherKeys).withoutCause();
-            } else {
-                task = better;
+                return new Proof(smallest, recheck, proposed);
             }
+            if (better.equals(task) || unfinished || proofs == MOST_PROOFS) {
+                Explanation plain = new Explanation(held, operations(part), minimal, unfinished, otherKeys);
+                return new Proof(smallest, recheck, plain.withoutCause());
+            }
+            task = better;
         }
-        if (boundNanos != NO_BOUND) {
-            counterexample = ReadAge.addedTo(counterexample, boundNanos);
-        }
-        return result(part, Decision.VIOLATED, normalForm, noted(decided, recheck), clock, counterexample);
     }
 
     private int[] operations(int part) {

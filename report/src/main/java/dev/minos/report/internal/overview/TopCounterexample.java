@@ -12,24 +12,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The most important counterexample of a suite. An unexpected violation comes before an expected one, and that before an
- * allowed one; then lost writes first, then the stronger mode, then the earlier scenario. Runs are offered one at a time.
+ * allowed one; then lost writes first, then the stronger mode, the stalest read and the earlier scenario. Runs are
+ * offered one at a time.
  */
 public final class TopCounterexample {
     private static final Comparator<Rank> ORDER = Comparator.comparing(Rank::status)
             .thenComparing(rank -> rank.lostWrites() == 0)
-            .thenComparingInt(Rank::mode);
+            .thenComparingInt(Rank::mode)
+            .thenComparingDouble(rank -> -rank.staleMillis());
 
     private @Nullable Rank best;
     private Markup markup = Markup.NONE;
 
-    private record Rank(ModeStatus.Kind status, long lostWrites, int mode) {}
+    private record Rank(ModeStatus.Kind status, long lostWrites, int mode, double staleMillis) {}
 
     public void offer(Run run) {
         for (ModeResult mode : run.verdicts()) {
             if (!Violation.of(mode).isEmpty()) {
                 ModeStatus.Kind status = WhySection.status(run, mode);
                 Rank rank = new Rank(
-                        status, run.judgement().lostWrites(), run.info().rank(mode.mode()));
+                        status,
+                        run.judgement().lostWrites(),
+                        run.info().rank(mode.mode()),
+                        mode.staleness() == null ? 0 : mode.staleness().maxMillis());
                 if (best == null || ORDER.compare(rank, best) < 0) {
                     best = rank;
                     markup = section(run, mode, status);
