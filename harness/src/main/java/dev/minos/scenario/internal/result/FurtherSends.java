@@ -1,14 +1,19 @@
 package dev.minos.scenario.internal.result;
 
 import dev.minos.checker.CheckResult;
+import dev.minos.checker.Counterexample.Role;
+import dev.minos.checker.Verdict;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
 import dev.minos.history.Outcome;
+import dev.minos.history.Values;
 import dev.minos.system.internal.spi.Sends;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,15 +36,17 @@ final class FurtherSends {
                 .toList();
         Set<Integer> keys = cited.stream().map(history::key).collect(Collectors.toSet());
         int end = cited.stream().mapToInt(history::ended).max().orElse(0);
+        IntPredicate matters = mayExplain(check, history, cited);
         // A counterexample need not have the change that took effect twice, as with a counter.
         List<Integer> others = IntStream.range(0, history.size())
                 .filter(i -> history.resent(i) != null && !indexes.contains(history.index(i)))
                 .filter(i -> keys.contains(history.key(i)) && history.invoked(i) < end)
-                .filter(i -> !history.f(i).equals(Operation.READ))
+                .filter(matters)
                 .boxed()
                 .toList();
-        List<Integer> resent =
-                cited.stream().filter(i -> history.resent(i) != null).toList();
+        List<Integer> resent = cited.stream()
+                .filter(i -> history.resent(i) != null && matters.test(i))
+                .toList();
         List<String> lines = Stream.concat(
                         resent.stream()
                                 .limit(MOST)
@@ -59,6 +66,25 @@ final class FurtherSends {
                 .map(i -> noted.withWarning("Minos sent the failed " + name(history, i) + " more than once, after "
                         + causes(history, List.of(i)) + ", so an earlier send may have taken effect"))
                 .orElse(noted);
+    }
+
+    /**
+     * Whether a second effect of an operation could explain the first anomaly. A read has no effect, and a stale read of a
+     * register can only be explained by a second write of the value that it returned.
+     */
+    private static IntPredicate mayExplain(CheckResult check, History history, List<Integer> cited) {
+        Optional<Integer> staleValue = cited.stream()
+                .filter(i -> history.f(i).equals(Operation.READ)
+                        && check.verdict() instanceof Verdict.Violated found
+                        && found.counterexamples().get(0).roleOf(history.index(i)) == Role.STALE_OBSERVATION)
+                .map(history::result)
+                .findFirst();
+        return i -> switch (history.f(i)) {
+            case Operation.READ -> false;
+            case Operation.WRITE, Operation.CAS -> staleValue.isEmpty() || staleValue.get() == history.argument(i);
+            case Operation.DELETE -> staleValue.isEmpty() || staleValue.get() == Values.NULL;
+            default -> true;
+        };
     }
 
     private static String name(History history, int row) {
