@@ -105,7 +105,13 @@ final class Layout {
                             "yaml.internal")),
             entry("kv-client", Set.of("kv.client.internal.sse")),
             entry("kv-node", Set.of("kv", "kv.http", "kv.pem", "kv.raft", "kv.security", "kv.store")),
-            entry("report", Set.of("report.internal.history", "report.internal.html", "report.internal.timeline")),
+            entry(
+                    "report",
+                    Set.of(
+                            "report.internal.history",
+                            "report.internal.html",
+                            "report.internal.server",
+                            "report.internal.timeline")),
             entry("scenarios", Set.of("cli.command", "testbed", "testbed.builtin")),
             entry("search", Set.of("search", "search.finding", "search.generate", "search.strategy")));
 

@@ -99,6 +99,11 @@ public final class ReportPage {
                 .findFirst();
     }
 
+    /** The page that {@link #write} would write. */
+    static String html(Path runOrSuiteDirectory) throws IOException {
+        return new ReportPage(runOrSuiteDirectory.toRealPath(), Run.Source.STORED).html();
+    }
+
     private static Path write(Path runOrSuiteDirectory, Run.Source source) throws IOException {
         Path directory = runOrSuiteDirectory.toRealPath();
         return Page.write(directory.resolve(FILE), new ReportPage(directory, source).html());

@@ -6,6 +6,7 @@ import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
 import dev.minos.report.internal.messages.MessagesSection;
+import dev.minos.report.internal.server.ListedSearch;
 import dev.minos.report.internal.server.Loopback;
 import dev.minos.report.internal.server.RunsIndex;
 import dev.minos.report.internal.server.RunsPage;
@@ -22,20 +23,23 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all runs to the browser, on loopback only. Nothing but deleting changes anything, and that needs the token of
- * a page that this server has made; a request under another host's name is rejected, so that no foreign page can reach
+ * Serves all runs to the browser, on loopback only. No file is ever replaced, and deleting needs the token of a page
+ * that this server has made; a request under another host's name is rejected, so that no foreign page can reach
  * it by a name of its own. Thread-safe.
  */
 public final class RunsServer implements AutoCloseable {
@@ -45,13 +49,15 @@ public final class RunsServer implements AutoCloseable {
     private static final Duration STILL_WRITTEN = Duration.ofMinutes(5);
 
     private final Path root;
+    private final Function<Path, Optional<ListedSearch>> searches;
     private final RunsIndex index;
     private final Loopback loopback = new Loopback();
     private final Undertow server;
 
-    private RunsServer(Path root, int port) throws IOException {
+    private RunsServer(Path root, int port, Function<Path, Optional<ListedSearch>> searches) throws IOException {
         this.root = root;
-        this.index = new RunsIndex(root);
+        this.searches = searches;
+        this.index = new RunsIndex(root, searches);
         server = Loopback.start(port, new BlockingHandler(this::handle));
     }
 
@@ -62,7 +68,13 @@ public final class RunsServer implements AutoCloseable {
      * @throws IOException when there is no such directory or the port is taken
      */
     public static RunsServer start(Path root, int port) throws IOException {
-        return new RunsServer(root.toRealPath(), port);
+        return start(root, port, directory -> Optional.empty());
+    }
+
+    /** The same with the searches that this function recognises. Not API. */
+    public static RunsServer start(Path root, int port, Function<Path, Optional<ListedSearch>> searches)
+            throws IOException {
+        return new RunsServer(root.toRealPath(), port, searches);
     }
 
     public String address() {
@@ -110,11 +122,15 @@ public final class RunsServer implements AutoCloseable {
     }
 
     private void run(HttpServerExchange exchange, String path) throws IOException {
-        boolean page = path.endsWith("/" + ReportPage.FILE);
-        if (page) {
-            Path run = inside(path.substring(0, path.length() - ReportPage.FILE.length() - 1));
-            if (isStale(run)) {
-                ReportPage.write(run);
+        if (path.endsWith("/" + ReportPage.FILE)) {
+            Path directory = inside(path.substring(0, path.length() - ReportPage.FILE.length() - 1));
+            if (isWritten(directory)) {
+                Loopback.sendHtml(exchange, html(directory));
+                return;
+            }
+            // A stored page may tell of files that are gone, and the times of a copy say nothing about its age.
+            if (!Files.exists(directory.resolve(ReportPage.FILE))) {
+                Page.write(directory.resolve(ReportPage.FILE), html(directory));
             }
         }
         if (path.endsWith(ZIP)) {
@@ -129,22 +145,15 @@ public final class RunsServer implements AutoCloseable {
         }
     }
 
-    /** There is none yet, or it was made before the run was over. */
-    private static boolean isStale(Path run) throws IOException {
-        Path page = run.resolve(ReportPage.FILE);
-        if (!Files.exists(page)) {
-            return true;
+    private String html(Path directory) throws IOException {
+        Optional<ListedSearch> search = searches.apply(directory);
+        if (search.isPresent()) {
+            return search.get().html();
         }
-        for (Path inner : RunDirectories.runsOf(run)) {
-            for (String name : List.of("history.jsonl", "verdict.json")) {
-                Path file = inner.resolve(name);
-                if (Files.exists(file)
-                        && Files.getLastModifiedTime(file).compareTo(Files.getLastModifiedTime(page)) > 0) {
-                    return true;
-                }
-            }
+        if (!RunDirectories.isRun(directory) && !RunDirectories.isSuite(directory)) {
+            throw new NoSuchFileException(directory.toString());
         }
-        return false;
+        return ReportPage.html(directory);
     }
 
     /** Everything of a run in one file, made while it is sent. */
@@ -240,12 +249,18 @@ public final class RunsServer implements AutoCloseable {
             return;
         }
         Path directory = inside(run);
-        if (isWritten(directory)) {
+        Path parent = Objects.requireNonNull(directory.getParent());
+        if (isWritten(directory) || (searches.apply(parent).isPresent() && isWritten(parent))) {
             Loopback.send(
-                    exchange, 409, "The run is in progress, or ended without a verdict in the last five minutes.");
+                    exchange,
+                    409,
+                    "The run or its search is in progress, or ended without a verdict in the last five minutes.");
             return;
         }
-        Trees.remove(directory);
+        // If deleting fails halfway, the rest must not pass for a run.
+        Path bin = Files.createTempDirectory(parent, ".deleted-");
+        Files.move(directory, bin.resolve("files"), StandardCopyOption.ATOMIC_MOVE);
+        Trees.remove(bin);
         Path latest = root.resolve("latest");
         if (Files.isSymbolicLink(latest) && !Files.exists(latest)) {
             Files.delete(latest);
@@ -259,21 +274,17 @@ public final class RunsServer implements AutoCloseable {
         return value == null ? null : value.getValue();
     }
 
-    /** Without a verdict, and some file of it has just been written; of a suite, whether one of its runs is. */
-    private static boolean isWritten(Path run) throws IOException {
-        if (Files.exists(run.resolve("verdict.json"))) {
-            return false;
+    /** Whether the search is running, or the run or a scenario of the suite is. */
+    private boolean isWritten(Path directory) throws IOException {
+        Optional<ListedSearch> search = searches.apply(directory);
+        if (search.isPresent()) {
+            return search.get().isRunning();
         }
-        for (Path inner : RunDirectories.runsOf(run)) {
-            if (!inner.equals(run) && isWritten(inner)) {
-                return true;
-            }
+        try (Stream<Path> runs = RunDirectories.isSuite(directory) ? Files.list(directory) : Stream.of(directory)) {
+            long since = Instant.now().minus(STILL_WRITTEN).toEpochMilli();
+            return runs.filter(run -> !Files.exists(run.resolve("verdict.json")))
+                    .flatMap(run -> Stream.of(run.resolve("run.json"), run.resolve("history.jsonl")))
+                    .anyMatch(file -> file.toFile().lastModified() > since);
         }
-        Path history = run.resolve("history.jsonl");
-        return Files.exists(history)
-                && Files.getLastModifiedTime(history)
-                        .toInstant()
-                        .plus(STILL_WRITTEN)
-                        .isAfter(Instant.now());
     }
 }

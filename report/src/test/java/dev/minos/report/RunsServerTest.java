@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunsServerTest {
     @TempDir
@@ -77,6 +80,69 @@ class RunsServerTest {
         assertTrue(get("?scenario=healthy").body().contains("<h1>2 of 3 runs</h1>"));
         assertTrue(get("?verdict=unknown&q=HALVES").body().contains("<h1>1 of 3 runs</h1>"));
         assertTrue(get("?q=nothing-like-it").body().contains("<h1>0 of 3 runs</h1>"));
+    }
+
+    @Test
+    void findsWhatTheRowsShow() throws Exception {
+        assertTrue(get("?q=as+expected").body().contains("<h1>2 of 3 runs</h1>"));
+        assertTrue(get("?q=2026-11-23+14:00:00+UTC").body().contains("<h1>3 of 3 runs</h1>"));
+        assertTrue(get("?q=+unknown++halves").body().contains("<h1>1 of 3 runs</h1>"));
+        assertTrue(get("?q=healthy+linearizable").body().contains("<h1>2 of 3 runs</h1>"));
+        assertTrue(get("?q=healthy+unknown").body().contains("<h1>0 of 3 runs</h1>"));
+        assertTrue(get("?q=nowrap").body().contains("<h1>0 of 3 runs</h1>"));
+    }
+
+    /** A suite of the scenario healthy, which passed, and of one with this outcome. */
+    private Path suite(String outcome) throws IOException {
+        Path suite = root.resolve("quick/1");
+        Fixtures.leased(suite.resolve("healthy"), "healthy", 6_000, 0, 0);
+        Fixtures.leased(suite.resolve("second"), "second", 6_000, 0, 0);
+        Files.writeString(suite.resolve("suite.json"), """
+                {"suite": "quick", "outcome": "%1$s", "scenarios": [
+                  {"scenario": "healthy", "directory": "healthy", "outcome": "expected", "sentence": ""},
+                  {"scenario": "second", "directory": "second", "outcome": "%1$s", "sentence": "It is over."}]}
+                """.formatted(outcome));
+        return suite;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"expected, As expected", "violated, Violated", "unknown, Unknown"})
+    void aSuiteKeepsItsOutcomeWhenAScenarioIsDeleted(String outcome, String heading) throws Exception {
+        Path suite = suite(outcome);
+        assertEquals(303, delete("quick/1/healthy", token()).statusCode());
+        assertEquals(303, delete("quick/1/second", token()).statusCode());
+
+        String page = Files.readString(ReportPage.recheckAndWrite(suite));
+
+        assertTrue(page.contains("<title>" + heading + ": quick"), page.substring(0, 600));
+        assertTrue(page.contains("The files of this scenario are missing"));
+    }
+
+    @Test
+    void aSuiteCanBeOpenedAndDeletedAfterOneOfItsScenarios() throws Exception {
+        Path suite = suite("expected");
+        String page = Files.readString(ReportPage.write(suite));
+        assertEquals(303, delete("quick/1/second", token()).statusCode());
+        assertEquals(page, get("run/quick/1/report.html").body());
+        assertEquals(303, delete("quick/1", token()).statusCode());
+        assertEquals(0, root.resolve("quick").toFile().list().length);
+    }
+
+    @Test
+    void aCopiedReportIsNotReplaced() throws Exception {
+        Path run = root.resolve("healthy/20261123T150000-2");
+        String page = Files.readString(run.resolve("report.html"));
+        Files.delete(run.resolve("history.jsonl"));
+        Files.setLastModifiedTime(run.resolve("report.html"), FileTime.fromMillis(0));
+        assertTrue(page.equals(get("run/healthy/20261123T150000-2/report.html").body()));
+        assertTrue(page.equals(Files.readString(run.resolve("report.html"))));
+    }
+
+    @Test
+    void thePageOfARunThatGoesOnIsNotKept() throws Exception {
+        Path run = Fixtures.empty(root.resolve("killed/4"));
+        assertTrue(get("run/killed/4/report.html").body().contains("<title>Unknown: killed"));
+        assertFalse(Files.exists(run.resolve("report.html")));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.minos.cli.support.OptionValues;
 import dev.minos.cli.support.Subcommand;
 import dev.minos.cli.support.UsageException;
 import dev.minos.report.RunsServer;
+import dev.minos.search.finding.StoredSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class ServeCommand extends Subcommand {
         if (!Files.isDirectory(runs)) {
             throw new UsageException("There is no directory " + runs + "; 'minos run' creates it.");
         }
-        try (RunsServer server = RunsServer.start(runs, port)) {
+        try (RunsServer server = RunsServer.start(runs, port, StoredSearch::at)) {
             spec.commandLine().getOut().println("runs at " + server.address() + "  (Ctrl-C to stop)");
             spec.commandLine().getOut().flush();
             new CountDownLatch(1).await();

@@ -100,6 +100,24 @@ public final class SearchDirectory implements AutoCloseable {
         return running;
     }
 
+    /** Whether some invocation holds the lock of its work directory. */
+    static boolean isRunning(Path search) throws IOException {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(search, WORK + "*")) {
+            for (Path child : children) {
+                try (FileChannel other = FileChannel.open(child.resolve(LOCK), StandardOpenOption.READ)) {
+                    if (other.tryLock(0, Long.MAX_VALUE, true) == null) {
+                        return true;
+                    }
+                } catch (OverlappingFileLockException inThisProcess) {
+                    return true;
+                } catch (NoSuchFileException unlocked) {
+                    // Its search has ended, or was copied without the empty file.
+                }
+            }
+        }
+        return false;
+    }
+
     Path path() {
         return path;
     }

@@ -35,7 +35,7 @@ public record SearchPage(SearchRecord search, Path home) {
                 file, new SearchPage(search, file.toAbsolutePath().resolve("..").normalize()).html());
     }
 
-    private String html() {
+    String html() {
         Conclusion outcome = search.conclusion();
         String systems = Formats.visible(
                 search.starts().stream().map(Entry.Start::system).distinct().collect(Collectors.joining(", ")), 120);

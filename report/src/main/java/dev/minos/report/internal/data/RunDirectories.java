@@ -24,6 +24,10 @@ public final class RunDirectories {
                 || Files.exists(directory.resolve("history.jsonl"));
     }
 
+    public static boolean isSuite(Path directory) {
+        return Files.exists(directory.resolve("suite.json"));
+    }
+
     /** The directory itself when it is a run, or the runs in it in the order in which they were made. */
     public static List<Path> runsOf(Path directory) throws IOException {
         if (isRun(directory)) {
@@ -40,7 +44,7 @@ public final class RunDirectories {
                 .sorted(Map.Entry.comparingByValue(
                         Comparator.comparing(String::isEmpty).thenComparing(String::compareTo)))
                 .map(Map.Entry::getKey);
-        // Those that an interrupted suite never started have no directory.
+        // Those that an interrupted suite never started, and those that were deleted, have no directory.
         return Stream.concat(runs, RecordedRun.ofSuite(directory).stream())
                 .distinct()
                 .toList();

@@ -15,16 +15,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All runs and suites below a directory, newest first, as far as their small files tell of them. */
-public record RunsIndex(Path root) {
+/** All runs, suites and searches below a directory, newest first, as far as their small files tell of them. */
+public record RunsIndex(Path root, Function<Path, Optional<ListedSearch>> searches) {
     /**
-     * One run or suite.
+     * One run, suite or search.
      *
      * @param path relative to the root, with slashes
+     * @param sentence the result of a search, which has no modes
      * @param answersPerSecond -1 where no page has been made of the run yet
      * @param silenceMillis the longest time without an answered write; -1 unknown
      */
@@ -35,20 +37,22 @@ public record RunsIndex(Path root) {
             String started,
             Conclusion outcome,
             List<Mode> modes,
+            String sentence,
             double answersPerSecond,
             double silenceMillis) {
         /** Of a suite, or of a run whose files are damaged. */
         Entry(String path, String name, String started, Conclusion outcome) {
-            this(path, name, "", started, outcome, List.of(), -1, -1);
+            this(path, name, "", started, outcome, List.of(), "", -1, -1);
+        }
+
+        public static Entry ofSearch(String path, String system, String started, Conclusion outcome, String sentence) {
+            return new Entry(path, "search", system, started, outcome, List.of(), sentence, -1, -1);
         }
 
         boolean matches(Filter filter) {
-            String all =
-                    (name + " " + path + " " + system + " " + started + " " + outcome.text()).toLowerCase(Locale.ROOT);
             return (filter.scenario().isEmpty() || filter.scenario().equals(name))
                     && (filter.system().isEmpty() || filter.system().equals(system))
-                    && (filter.verdict().isEmpty() || filter.verdict().equals(outcome.text()))
-                    && all.contains(filter.words().toLowerCase(Locale.ROOT));
+                    && (filter.verdict().isEmpty() || filter.verdict().equals(RunVerdict.outcome(outcome)));
         }
     }
 
@@ -62,14 +66,11 @@ public record RunsIndex(Path root) {
     public List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (Path name : directories(root)) {
-            for (Path run : directories(name)) {
-                if (Files.exists(run.resolve("suite.json"))) {
-                    entries.add(suite(run));
-                    for (Path inner : directories(run)) {
-                        addRun(entries, inner);
-                    }
-                } else {
-                    addRun(entries, run);
+            if (searches.apply(name).isPresent()) {
+                add(entries, name);
+            } else {
+                for (Path run : directories(name)) {
+                    add(entries, run);
                 }
             }
         }
@@ -80,6 +81,25 @@ public record RunsIndex(Path root) {
 
     public @Nullable Entry entry(String path) throws IOException {
         return entries().stream().filter(e -> e.path().equals(path)).findFirst().orElse(null);
+    }
+
+    /** Adds a run, or a suite or search with its runs. */
+    private void add(List<Entry> entries, Path directory) throws IOException {
+        Optional<ListedSearch> search = searches.apply(directory);
+        if (search.isEmpty() && !RunDirectories.isSuite(directory)) {
+            addRun(entries, directory);
+            return;
+        }
+        entries.add(search.isPresent() ? search(search.get(), relative(directory)) : suite(directory));
+        directories(directory).forEach(run -> addRun(entries, run));
+    }
+
+    private static Entry search(ListedSearch search, String path) {
+        try {
+            return search.entry(path);
+        } catch (IOException e) {
+            return Entry.ofSearch(path, "", "", Conclusion.UNKNOWN, String.valueOf(e.getMessage()));
+        }
     }
 
     private void addRun(List<Entry> entries, Path run) {
@@ -102,6 +122,7 @@ public record RunsIndex(Path root) {
                     info.inOrder(judgement).stream()
                             .map(mode -> new Mode(mode, judgement.status(mode)))
                             .toList(),
+                    "",
                     summary.path("answersPerSecond").asDouble(-1),
                     summary.path("longestWriteSilenceMillis").asDouble(-1));
         } catch (IOException e) {
@@ -128,10 +149,11 @@ public record RunsIndex(Path root) {
         return root.relativize(run).toString().replace('\\', '/');
     }
 
-    /** Links are left out: {@code latest} would list its run twice. */
+    /** Links are left out: {@code latest} would list its run twice. So is what a failed deletion has hidden. */
     private static List<Path> directories(Path parent) throws IOException {
         try (Stream<Path> children = Files.list(parent)) {
             return children.filter(child -> Files.isDirectory(child) && !Files.isSymbolicLink(child))
+                    .filter(child -> !String.valueOf(child.getFileName()).startsWith("."))
                     .sorted()
                     .toList();
         }

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** The list of all runs: filter, search, the course of one scenario over its runs, and a way to each run's files. */
 public final class RunsPage {
@@ -32,7 +33,7 @@ public final class RunsPage {
 
     public String html() {
         List<RunsIndex.Entry> found =
-                all.stream().filter(e -> e.matches(filter)).toList();
+                all.stream().filter(e -> e.matches(filter) && showsTheWords(e)).toList();
         Markup main = Markup.of(
                 """
                 <a class="skip" href="#runs">Skip to the runs</a>
@@ -66,7 +67,7 @@ public final class RunsPage {
                 """,
                 select("scenario", filter.scenario(), RunsIndex.Entry::name),
                 select("system", filter.system(), RunsIndex.Entry::system),
-                select("verdict", filter.verdict(), entry -> entry.outcome().text()),
+                select("verdict", filter.verdict(), entry -> RunVerdict.outcome(entry.outcome())),
                 filter.words());
     }
 
@@ -86,29 +87,40 @@ public final class RunsPage {
         return Markup.of("<select name=\"{}\">{}</select>", name, options);
     }
 
+    /** It searches the text of the cells themselves, so that a reader finds whatever a row shows. */
+    private boolean showsTheWords(RunsIndex.Entry entry) {
+        String shown = cells(entry).html().replaceAll("<[^>]*>", " ").toLowerCase(Locale.ROOT);
+        return Stream.of(filter.words().toLowerCase(Locale.ROOT).split("\\s+"))
+                .allMatch(word -> shown.contains(Markup.of("{}", word).html()));
+    }
+
     private Markup row(RunsIndex.Entry entry) {
-        String path = address(entry.path());
-        return Markup.of(
-                """
-                <tr><td class="n">{}</td><th scope="row"><a href="/run/{}/report.html">{}</a></th>
-                <td class="outcome nowrap outcome-{}">{} {}</td><td>{}</td><td class="n">{}</td><td class="n">{}</td>
-                <td><a href="/run/{}/">files</a></td>
+        return Markup.of("""
+                <tr>{}<td><a href="/run/{}/">files</a></td>
                 <td class="nowrap"><details><summary>delete</summary><form method="post" action="/delete">
                 <input type="hidden" name="token" value="{}"><input type="hidden" name="run" value="{}">
                 <button>Delete permanently</button></form></details></td></tr>
+                """, cells(entry), address(entry.path()), token, entry.path());
+    }
+
+    private static Markup cells(RunsIndex.Entry entry) {
+        return Markup.of(
+                """
+                <td class="n">{}</td><th scope="row"><a href="/run/{}/report.html">{}</a> {}<small>{}</small></th>
+                <td class="outcome nowrap outcome-{}">{} {}</td><td>{}{}</td><td class="n">{}</td><td class="n">{}</td>
                 """,
                 Formats.date(entry.started()),
-                path,
+                address(entry.path()),
                 Formats.visible(entry.name(), 60),
+                entry.system().isEmpty() ? "" : "on " + Formats.visible(entry.system(), 60),
+                Formats.visible(entry.path(), 200),
                 entry.outcome().text(),
                 Formats.mark(entry.outcome()),
                 RunVerdict.outcome(entry.outcome()),
                 entry.modes().stream().map(RunsPage::mode).toList(),
+                Formats.visible(entry.sentence(), 200),
                 entry.answersPerSecond() < 0 ? "–" : Formats.count(Math.round(entry.answersPerSecond())),
-                entry.silenceMillis() < 0 ? "–" : Formats.duration((long) (entry.silenceMillis() * 1e6)),
-                path,
-                token,
-                entry.path());
+                entry.silenceMillis() < 0 ? "–" : Formats.duration((long) (entry.silenceMillis() * 1e6)));
     }
 
     private static Markup mode(RunsIndex.Mode mode) {
