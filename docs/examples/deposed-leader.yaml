@@ -1,4 +1,4 @@
-# The failure of docs/guides/inspect-a-report.md.
+# The failure of docs/guides/read-a-result.md.
 name: deposed-leader
 description: Consistent reads must stay linearizable while the leader is cut off and replaced.
 nodes: 3
