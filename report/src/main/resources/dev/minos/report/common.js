@@ -30,8 +30,15 @@ const minos = (() => {
     return value >= 100 ? Math.round(value).toLocaleString("en") : value >= 1 ? value.toFixed(1) : String(+value.toPrecision(2));
   }
 
+  /** Rounds as duration in Phrases.java does, in whole microseconds so that halves are exact. */
   function millis(value) {
-    return value == null ? "–" : value >= 1000 ? figures(value / 1000) + " s" : figures(value) + " ms";
+    if (value == null) return "–";
+    const micros = Math.round(value * 1000);
+    const seconds = Math.round(micros / 1e6);
+    if (micros >= 119950000) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+    if (micros >= 999500) return (Math.round(micros / 1e5) / 10).toFixed(1) + " s";
+    const step = 10 ** Math.max(0, Math.min(3, String(micros).length - 2));
+    return (Math.round(micros / step) * step) / 1000 + " ms";
   }
 
   function bytes(value) {

@@ -380,9 +380,11 @@
     return { hooks: { draw: [draw] } };
   }
 
+  const tick = ms => (ms >= 1000 ? ms / 1000 + " s" : +ms.toPrecision(6) + " ms");
+
   function logAxes() {
     return axes({
-      values: (_, splits) => splits.map(s => (s == null ? "" : millis(s).replace(/\.0 /, " "))),
+      values: (_, splits) => splits.map(s => (s == null ? "" : tick(s))),
       filter: decades,
       grid: { stroke: () => style("--line"), width: 1, filter: decades },
     });
@@ -404,7 +406,7 @@
       {
         height: 220,
         scales: { y: isLinear ? { range: [0, 1.08 * Math.max(...heights.map(point => point[1]))] } : { distr: 3, range: () => logRange(heights) } },
-        axes: isLinear ? axes({ values: (_, splits) => splits.map(s => (s ? millis(s).replace(/\.0 /, " ") : "0")) }) : logAxes(),
+        axes: isLinear ? axes({ values: (_, splits) => splits.map(s => (s ? tick(s) : "0")) }) : logAxes(),
         series: [{}, { show: false }],
         plugins: [scatter(strongestLast, shown, () => false, 0.85), { hooks: { draw: [u => bounded.forEach(mode => shown[mode.kind] && boundLine(u, mode, kinds[mode.kind].label))] } }],
       },

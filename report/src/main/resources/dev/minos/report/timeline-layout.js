@@ -8,6 +8,9 @@
   const CHARACTER = 6.2;
   const MAX_LANES = 32;
 
+  /** Chinese characters and emoji are about twice as wide as others. */
+  const columns = text => text.length + (text.match(/[\u2e80-\u{10ffff}]/gu)?.length ?? 0);
+
   /** Sets the lane of each operation, and returns the first process of each lane. Processes in a lane do not overlap. */
   function assignLanes(ops, clients) {
     const processes = grouped(ops, op => [op.process]);
@@ -53,7 +56,7 @@
       const { op } = event;
       event.x = x = Math.max(x + STEP, event === op.start ? (taken[op.lane] ?? 0) : 0);
       event.time = time = Math.max(time, event.time);
-      if (event === op.start) taken[op.lane] = op.captionEnd = x + Math.ceil(CHARACTER * caption(op).length) + STEP;
+      if (event === op.start) taken[op.lane] = op.captionEnd = x + Math.ceil(CHARACTER * columns(caption(op))) + STEP;
     }
     return { events, points, length: Math.max(x, ...taken) + STEP };
   }

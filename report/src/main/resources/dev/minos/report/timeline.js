@@ -8,6 +8,9 @@
   const MAX_CITED = 12;
 
   const count = n => n.toLocaleString("en");
+  // Labels mark some spaces and isolate right-to-left words, and a reader types neither; see StoredText.java.
+  const typed = text => text.replace(/[\u2067\u2069]/g, "").replaceAll("␣", " ");
+  const has = (text, query) => typed(text).includes(typed(query));
   const staleness = op => (!isStale(op) ? "" : op.age ? "stale by " + millis(op.age / 1000) : "stale");
   const button = (onclick, ...children) => Object.assign(element("button", { type: "button" }, ...children), { onclick });
 
@@ -58,7 +61,7 @@
     listKeys() {
       const { keys } = this.data;
       const name = key => key.name ?? "no single key";
-      const matching = keys.filter(key => name(key).includes(this.keyFilter.value)).slice(0, MAX_LISTED_KEYS);
+      const matching = keys.filter(key => has(name(key), this.keyFilter.value)).slice(0, MAX_LISTED_KEYS);
       const { compare } = new Intl.Collator("en", { numeric: true });
       const listed = [...new Set([this.key, ...matching])].sort((a, b) => compare(a.name ?? "", b.name ?? ""));
       const stale = key => (key.ops.some(isStale) ? `, ${count(key.ops.filter(isStale).length)} stale` : "");
@@ -136,7 +139,7 @@
     /** Selects an operation of any key by its index, or the next one of this key that has the text. */
     find(query) {
       if (/^#\d+$/.test(query)) return this.reveal(+query.slice(1));
-      const matches = this.key.ops.filter(op => `${caption(op)} ${OUTCOMES[op.outcome]} ${staleness(op)} ${op.error}`.includes(query));
+      const matches = this.key.ops.filter(op => has(`${caption(op)} ${OUTCOMES[op.outcome]} ${staleness(op)} ${op.error}`, query));
       if (matches.length) this.select(matches.find(op => op.invoked > this.view.selected?.invoked) ?? matches[0]);
       else this.detail.replaceChildren(element("p", {}, "No operation in this key's timeline has that text."));
     }

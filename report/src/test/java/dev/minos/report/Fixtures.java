@@ -8,6 +8,7 @@ import dev.minos.report.RunFixture.Op;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The recorded runs that the tests of the pages look at. */
 public final class Fixtures {
@@ -132,6 +133,25 @@ public final class Fixtures {
                 "k " + HOSTILE);
         fixture.run.put("description", HOSTILE).put("command", HOSTILE);
         fixture.fault(9, "cut " + HOSTILE, HOSTILE, 20 * S, 22 * S);
+        return fixture.write();
+    }
+
+    /** A stale read of {@code old}, on a key that differs only at its end from the one that is written in between. */
+    static Path staleValue(Path directory, String old, String young) {
+        String key = "tenants/acme/regions/eu-central/services/billing/databases/invoices/replicas/";
+        RunFixture fixture = new RunFixture(directory, "text");
+        List<Op> operations = List.of(
+                new Op(0, "write", key + 1, old, null, "n1", MS, 2 * MS, "ok"),
+                new Op(0, "write", key + 1, young, null, "n1", 3 * MS, 4 * MS, "ok"),
+                new Op(1, "write", key + 2, old, null, "n1", 5 * MS, 6 * MS, "ok"),
+                new Op(1, "read", key + 1, old, "default", "n2", 7 * MS, 8 * MS, "ok"));
+        operations.forEach(fixture::op);
+        String sentence = "The read returned \"" + old + "\" although \"" + young + "\" had been written.";
+        RunFixture.violation(
+                fixture.verdict("violated", sentence).mode("default", "violated", "linearizable", false),
+                key + 1,
+                sentence,
+                operations.stream().collect(Collectors.toMap(fixture::index, op -> "")));
         return fixture.write();
     }
 

@@ -9,6 +9,7 @@ import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.report.internal.history.HistoryReport;
 import dev.minos.report.internal.history.HistoryReport.CheckedHistory;
+import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.Cause;
 import dev.minos.scenario.Conclusion;
 import dev.minos.scenario.internal.result.RunRecord;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,6 +189,98 @@ class ReportPageIT {
         assertEquals(0, browser.all("img").size());
         assertEquals(true, browser.run("return document.documentElement.scrollWidth <= innerWidth"));
         browser.picture("report-hostile");
+    }
+
+    private void openStaleValue(String old, String young) throws IOException {
+        browser.open(ReportPage.write(Fixtures.staleValue(directory, old, young)));
+        browser.run("document.querySelector('.timeline').scrollIntoView()");
+        browser.await("document.querySelector('.timeline .entry')");
+        browser.find("select[name=key] option").click();
+    }
+
+    private List<String> texts(String selector) {
+        return browser.all(selector).stream().map(WebElement::getText).toList();
+    }
+
+    @Test
+    void valuesThatDifferInSpacesAndKeysThatDifferAtTheirEndLookDifferent() throws IOException {
+        openStaleValue("a b c", "a  b\u00a0c ");
+        browser.picture("report-spaces");
+        assertEquals("write \"a␣␣b\\u00a0c␣\"", texts(".op-label").get(1));
+        for (String sentence : List.of("#verdict h1", ".sentence")) {
+            assertTrue(texts(sentence).get(0).contains("\"a b c\" although \"a  b\\u00a0c \""), sentence);
+        }
+        for (String keys : List.of(".op-note", "select[name=key] option")) {
+            assertTrue(texts(keys).toString().matches(".*replicas/1.*replicas/2.*"), texts(keys)::toString);
+        }
+    }
+
+    @Test
+    void chineseLabelsHaveRoom() throws IOException {
+        openStaleValue("旧的配置值".repeat(11), "新的配置值".repeat(11));
+        browser.picture("report-chinese");
+        assertEquals(List.of(), browser.run("""
+                const boxes = selector => [...document.querySelectorAll(selector)].map(text => text.getBBox());
+                const end = box => box.x + box.width;
+                const collide = (box, _, all) => all.some(next => next.y === box.y && next.x > box.x && next.x < end(box));
+                const width = document.querySelector('svg.violation').viewBox.baseVal.width;
+                return [
+                  boxes('.op-label').some(box => end(box) > width) && 'outside the picture',
+                  boxes('.op-label').some(collide) && 'overlap in the picture',
+                  boxes('.timeline .entry text').some(collide) && 'overlap in the timeline',
+                ].filter(Boolean);
+                """));
+    }
+
+    @Test
+    void rightToLeftTextDoesNotReorderWhatSurroundsIt() throws IOException {
+        openStaleValue("אב\", \"גד", "שלום 1");
+        browser.picture("report-right-to-left");
+        for (String selector : List.of(".op-label", ".timeline .entry text", ".sentence bdi", "#verdict h1")) {
+            assertEquals(true, browser.run("""
+                    const node = document.querySelector(arguments[0]).firstChild;
+                    const left = letter => {
+                      const range = new Range();
+                      range.setStart(node, node.data.indexOf(letter));
+                      range.setEnd(node, node.data.indexOf(letter) + 1);
+                      return range.getBoundingClientRect().left;
+                    };
+                    return left('ב') < left('א') && left('א') < left('ג');
+                    """, selector), selector);
+        }
+        // ChromeDriver does not type Hebrew.
+        browser.run("document.querySelector('input[name=find]').value = arguments[0]", "\"שלום 1\"");
+        browser.find("input[name=find]").sendKeys(Keys.ENTER);
+        assertEquals(
+                "write \"\u2067שלום\u2069 1\" @n1",
+                browser.find(".timeline .selected text").getDomProperty("textContent"));
+    }
+
+    @Test
+    void scriptsRoundDurationsAsTheTerminalDoes() throws IOException {
+        openStaleValue("a", "b");
+        List<Long> micros = LongStream.of(1, 5, 15, 125, 145, 995, 996, 1_234, 9_949, 9_950, 9_995, 11_995)
+                .flatMap(digits -> LongStream.of(0, digits, 10 * digits, 100 * digits, 10_000 * digits))
+                .boxed()
+                .toList();
+        assertEquals(
+                micros.stream().map(each -> Formats.duration(1000 * each)).toList(),
+                browser.run("return arguments[0].map(micros => minos.millis(micros / 1000))", micros));
+    }
+
+    @Test
+    void aRunIsFoundAndDeletedInTheListOfAllRuns() throws IOException {
+        Path run = Fixtures.leased(directory.resolve("leased/1"), "leased", 6_000, 900, 1);
+        Fixtures.staleValue(directory.resolve("text/2"), "a", "b");
+        try (RunsServer server = RunsServer.start(directory, 0)) {
+            browser.open(server.address()).find("input[name=q]").sendKeys("as expected 2026-11-23 14:00", Keys.ENTER);
+            browser.await("document.querySelector('h1')?.textContent === '1 of 2 runs'");
+            browser.find("#runs summary").click();
+            browser.picture("serve");
+            browser.find("#runs button").click();
+            browser.await("document.querySelector('h1')?.textContent === '1 of 1 run'");
+        }
+        assertFalse(Files.exists(run));
     }
 
     @Test

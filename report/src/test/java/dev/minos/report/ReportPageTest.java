@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.minos.scenario.internal.result.RecordedRun;
+import dev.minos.scenario.internal.result.ViolationText;
 import dev.minos.testing.TakesLong;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,24 @@ class ReportPageTest {
         Path page = ReportPage.write(run);
         assertTrue(Files.size(page) < LIMIT_BYTES, () -> "the page is too large: " + page);
         return Files.readString(page);
+    }
+
+    @Test
+    void theVerdictAndTheTerminalSayHowStaleReadsWereBeforeTheyListRedirects() throws IOException {
+        RunFixture fixture = new RunFixture(directory, "redirected").verdict("violated", "");
+        ObjectNode mode = fixture.mode("default", "violated", "linearizable", false);
+        RunFixture.stale(mode, 1_255, 122, 12_340);
+        mode.withArray("anomalies").addObject().put("name", "stale-read").put("description", "A read was stale.");
+        mode.putObject("details").putArray("sent more than once").add("write #1 after a redirect");
+        Path run = fixture.write();
+
+        String page = Files.readString(ReportPage.write(run));
+        String terminal = String.join(
+                "\n", ViolationText.lines(new RecordedRun(run).stored().modes(), run));
+
+        String expected = "122 of 1,255 reads were stale, by up to 12.3 s and 1 version.%ssent more than once";
+        assertTrue(page.contains(expected.formatted(" ")));
+        assertTrue(terminal.contains(expected.formatted("\n  ")), terminal);
     }
 
     @Test

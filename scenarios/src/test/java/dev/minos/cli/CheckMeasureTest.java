@@ -92,7 +92,7 @@ class CheckMeasureTest {
     void measuresAreSaidInWords() throws IOException {
         assertEquals(1, check("check", "--measure", file()));
         String text = out.toString();
-        assertTrue(text.contains("1 of 1 (p50 30.0 ms, p99 30.0 ms, max 30.0 ms), 1 versions missed at most"), text);
+        assertTrue(text.contains("1 of 1 (p50 30 ms, p99 30 ms, max 30 ms), 1 versions missed at most"), text);
         assertTrue(text.contains("0 of 1 (p50 0 ms, p99 0 ms, max 0 ms)"), text);
         assertTrue(text.contains("read your writes     violated by 1 operation in 1 session"), text);
         assertTrue(text.contains("writes never seen    1"), text);

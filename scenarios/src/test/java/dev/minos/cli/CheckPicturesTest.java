@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The terminal and the page draw the same counterexample, with values that can be told apart. */
@@ -30,12 +32,12 @@ final class CheckPicturesTest {
     private Path directory = Path.of("");
 
     private void write(String key, Object value) {
-        history.at(++nanos).invoke(1, "write", key, value).at(++nanos).ok(1);
+        history.at(++nanos).invoke(1, "write", key, value).at(nanos += 10_000).ok(1);
     }
 
     private void read(String key, Object value, long afterMillis) {
         nanos += afterMillis * 1_000_000;
-        history.at(nanos).invoke(2, "read", key).at(++nanos).ok(2, value);
+        history.at(nanos).invoke(2, "read", key).at(nanos += 10_000).ok(2, value);
     }
 
     private void staleRead(String key, Object old, Object young, long ageMillis) {
@@ -45,12 +47,14 @@ final class CheckPicturesTest {
     }
 
     /** The labels of the first picture on the page. */
-    private List<String> check() throws IOException {
+    private List<String> check(String... options) throws IOException {
         Path file = directory.resolve("history.jsonl");
         Path report = directory.resolve("report.html");
         Histories.writeJsonl(history.build(), file);
         PrintWriter writer = new PrintWriter(out, true);
-        assertEquals(1, Main.execute(writer, writer, "check", "--report=" + report, file.toString()), out::toString);
+        String[] command = Stream.concat(Stream.of("check", "--report=" + report, file.toString()), Stream.of(options))
+                .toArray(String[]::new);
+        assertEquals(1, Main.execute(writer, writer, command), out::toString);
         String page = Files.readString(report);
         int start = page.indexOf("<svg class=\"violation\"");
         return all("class=\"op-label\"[^>]*>(.*?)<", page.substring(start, page.indexOf("</svg>", start)));
@@ -76,6 +80,31 @@ final class CheckPicturesTest {
 
         assertEquals(List.of("write 20", "write 21", "read → 20"), check());
         assertEquals(List.of("write 20", "write 21", "read -> 20"), bars());
+    }
+
+    @Test
+    void theStalestReadOfOneKeyIsDrawn() throws IOException {
+        staleRead("a", 10, 11, 7_000);
+        staleRead("a", 20, 21, 30_000);
+        staleRead("a", 30, 31, 900);
+
+        assertEquals(List.of("write 20", "write 21", "read → 20"), check());
+        assertEquals(List.of("write 20", "write 21", "read -> 20"), bars());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"870000, 0.87 ms", "5660000, 5.7 ms", "34700000, 35 ms", "999700000, 1.0 s", "12340000000, 12.3 s"})
+    void theTerminalAndThePageRoundAlike(long ageNanos, String text) throws IOException {
+        write("a", 10);
+        write("a", 11);
+        nanos += ageNanos;
+        read("a", 10, 0);
+
+        check("--measure");
+
+        assertTrue(out.toString().contains(text + " before it began"), out::toString);
+        assertTrue(out.toString().contains("max " + text + ")"), out::toString);
+        assertTrue(Files.readString(directory.resolve("report.html")).contains(text + "</td>"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.scenario.Conclusion;
+import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.internal.result.AnomalyText;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunVerdict;
@@ -75,6 +76,10 @@ public record CheckText(PrintWriter out) {
         String undecided = mode.undecidedNote();
         if (undecided != null) {
             printCut("    " + undecided);
+        }
+        ModeResult.StaleReads stale = mode.result().staleness();
+        if (judged.isOfRun() && stale != null && stale.stale() > 0) {
+            printCut(indented(ViolationText.staleReads(mode.result())));
         }
         mode.figureLines().forEach(line -> printCut(indented(line)));
         AnomalyText.details(mode.check().details()).forEach(line -> printCut(indented(line)));

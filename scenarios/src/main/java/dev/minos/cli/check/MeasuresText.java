@@ -1,5 +1,6 @@
 package dev.minos.cli.check;
 
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.checker.measure.ModeConsistency;
 import dev.minos.checker.measure.ReadStaleness;
 import dev.minos.checker.measure.Relaxation;
@@ -116,13 +117,7 @@ record MeasuresText(PrintWriter out) {
 
     /** A time for people; {@code infinite} if nothing is enough. */
     private static String time(long nanos) {
-        if (nanos == Relaxation.INFINITE) {
-            return "infinite";
-        }
-        if (nanos == 0 || nanos >= 1_000_000_000L) {
-            return nanos == 0 ? "0 ms" : String.format(Locale.ROOT, "%.2f s", nanos / 1e9);
-        }
-        return String.format(Locale.ROOT, nanos < 1_000_000 ? "%.3f ms" : "%.1f ms", nanos / 1e6);
+        return nanos == Relaxation.INFINITE ? "infinite" : Phrases.duration(nanos);
     }
 
     private static String number(int n) {

@@ -1,5 +1,6 @@
 package dev.minos.cli.run;
 
+import dev.minos.report.internal.html.Formats;
 import dev.minos.scenario.ModeResult;
 import dev.minos.scenario.ModeResult.StaleReads;
 import dev.minos.scenario.RunResult;
@@ -12,7 +13,6 @@ import dev.minos.scenario.internal.result.RunInfo;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -107,14 +107,11 @@ final class ModeTable {
         if (stale == 0) {
             return reads == 0 ? List.of("-", "-") : List.of("0 %", "0");
         }
-        double percent = 100.0 * stale / reads;
         double millis = all.stream().mapToDouble(StaleReads::maxMillis).max().orElseThrow();
-        return List.of(
-                percent < 0.1 ? "< 0.1 %" : String.format(Locale.ROOT, "%.1f %%", percent),
-                millis < 1000 ? millis(millis) : String.format(Locale.ROOT, "%.1f s", millis / 1000));
+        return List.of(Formats.percent(stale, reads), millis(millis));
     }
 
     private static String millis(double value) {
-        return value < 0 ? "-" : String.format(Locale.ROOT, value < 10 ? "%.1f ms" : "%.0f ms", value);
+        return value < 0 ? "-" : Formats.duration(Math.round(value * 1e6));
     }
 }

@@ -1,11 +1,12 @@
 package dev.minos.cli.run;
 
+import static dev.minos.checker.internal.text.Phrases.duration;
+
 import dev.minos.scenario.Window;
 import dev.minos.scenario.internal.result.Availability;
 import dev.minos.scenario.internal.result.SharedRecovery;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /** How faults held clients up, in a line for the terminal. */
 final class RecoveryText {
@@ -26,14 +27,14 @@ final class RecoveryText {
                 .mapToLong(window -> window.recovery().outageNanos())
                 .max()
                 .orElse(0);
-        String outage = "longest write outage " + seconds(stall);
+        String outage = "longest write outage " + duration(stall);
         Window open = windows.stream()
                 .filter(window -> !window.recovered())
                 .max(Comparator.comparingLong(window -> calmNanos(window, windows, endNanos)))
                 .orElse(null);
         long calm = open == null ? 0 : calmNanos(open, windows, endNanos);
         if (open != null && calm >= Availability.SUSTAINED_NANOS) {
-            return outage + "; no sustained service in the " + seconds(calm) + " after '" + fault(open) + "'";
+            return outage + "; no sustained service in the " + duration(calm) + " after '" + fault(open) + "'";
         }
         return outage
                 + windows.stream()
@@ -41,7 +42,7 @@ final class RecoveryText {
                         .max(Comparator.comparingLong(
                                 window -> window.recovery().slowestNanos()))
                         .map(last ->
-                                "; slowest recovery " + seconds(last.recovery().slowestNanos()) + " (after "
+                                "; slowest recovery " + duration(last.recovery().slowestNanos()) + " (after "
                                         + SharedRecovery.faults(last, windows, RecoveryText::fault) + ")")
                         .orElse("")
                 + (open == null || calm < 0
@@ -60,10 +61,6 @@ final class RecoveryText {
                         .mapToLong(Window::fromNanos)
                         .reduce(endNanos, Math::min)
                 - healed.toNanos();
-    }
-
-    private static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 
     private static String fault(Window window) {

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -258,16 +257,6 @@ final class ViolatedPart {
 
     /** "1.8 s before it began", or only "before it began" when the times are not known. */
     static String gap(long from, long to, String relation) {
-        return from < 0 || to < from ? relation : duration(to - from) + " " + relation;
-    }
-
-    static String duration(long nanos) {
-        if (nanos >= 1_000_000_000) {
-            return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
-        }
-        if (nanos < 10_000) {
-            return nanos + " ns";
-        }
-        return nanos >= 1_000_000 ? nanos / 1_000_000 + " ms" : String.format(Locale.ROOT, "%.2f ms", nanos / 1e6);
+        return from < 0 || to < from ? relation : Phrases.duration(to - from) + " " + relation;
     }
 }

@@ -2,6 +2,8 @@ package dev.minos.checker.internal.text;
 
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
 
 /** The words for values, keys and operations that all explanations share. */
@@ -60,6 +62,22 @@ public final class Phrases {
     /** The line that stands for the operations with the role {@link #SETUP}. */
     public static String folded(int operations) {
         return operations + (operations == 1 ? " more operation leads" : " more operations lead") + " up to this state";
+    }
+
+    /** A duration as the terminal and the pages show it. {@code millis} in {@code common.js} does the same in a browser. */
+    public static String duration(long nanos) {
+        if (nanos >= 119_950_000_000L) {
+            long seconds = Math.round(nanos / 1e9);
+            return seconds / 60 + " min " + seconds % 60 + " s";
+        }
+        if (nanos >= 999_500_000) {
+            return Math.round(nanos / 1e8) / 10.0 + " s";
+        }
+        if (nanos > 0 && nanos < 1_000) {
+            return nanos + " ns";
+        }
+        MathContext digits = new MathContext(nanos < 100_000_000 ? 2 : 3);
+        return BigDecimal.valueOf(nanos, 6).round(digits).stripTrailingZeros().toPlainString() + " ms";
     }
 
     /** The text as the beginning of a sentence. */

@@ -2,6 +2,7 @@ package dev.minos.scenario.internal.result;
 
 import dev.minos.checker.Counterexample;
 import dev.minos.checker.internal.explain.OperationPicture;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Histories;
 import dev.minos.history.History;
 import dev.minos.history.Operation;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -114,6 +116,27 @@ public final class ViolationText {
         return text.contains(" ") && sentence.contains(text) ? text : "";
     }
 
+    /** How many reads of a mode were stale, and by how much; empty if that was not measured. */
+    public static String staleReads(ModeResult mode) {
+        ModeResult.StaleReads stale = mode.staleness();
+        if (stale == null || stale.reads() == 0) {
+            return "";
+        }
+        String reads = String.format(Locale.ROOT, "%,d read%s", stale.reads(), stale.reads() == 1 ? "" : "s");
+        if (stale.stale() == 0) {
+            return "None of " + reads + " was stale.";
+        }
+        return String.format(
+                Locale.ROOT,
+                "%,d of %s %s stale, by up to %s and %,d version%s.",
+                stale.stale(),
+                reads,
+                stale.stale() == 1 ? "was" : "were",
+                Phrases.duration(Math.round(stale.maxMillis() * 1e6)),
+                stale.maxVersions(),
+                stale.maxVersions() == 1 ? "" : "s");
+    }
+
     /** The anomalies of one mode, and its details except the hidden ones. */
     private static List<String> of(ModeResult mode, Path directory, Set<String> hidden) {
         List<String> lines = new ArrayList<>();
@@ -144,6 +167,9 @@ public final class ViolationText {
             }
         }
         lines.addAll(roles(cited, directory));
+        if (mode.staleness() != null && mode.staleness().stale() > 0) {
+            lines.add(staleReads(mode));
+        }
         Map<String, List<String>> details = new LinkedHashMap<>(mode.details());
         details.keySet().removeAll(hidden);
         lines.addAll(AnomalyText.details(details));

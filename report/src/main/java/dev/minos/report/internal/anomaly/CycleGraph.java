@@ -7,6 +7,7 @@ import dev.minos.history.Operation;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.html.StoredText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ final class CycleGraph {
         for (Box box : boxes.values()) {
             lines = Math.max(lines, box.lines().size());
             for (String line : box.lines()) {
-                characters = Math.max(characters, line.length());
+                characters = Math.max(characters, StoredText.columns(line));
             }
         }
         width = characters * CHARACTER + 2 * PADDING;

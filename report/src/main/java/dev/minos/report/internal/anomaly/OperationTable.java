@@ -5,6 +5,7 @@ import dev.minos.history.Operation;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.html.StoredText;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -65,6 +66,6 @@ record OperationTable(List<Operation> operations, Violation violation) {
                 new Column(
                         "role",
                         false,
-                        op -> Formats.visible(violation.roleOf(op.index()).text(), 60)));
+                        op -> StoredText.sentence(violation.roleOf(op.index()).text(), 60)));
     }
 }

@@ -7,6 +7,7 @@ import dev.minos.report.internal.data.Run;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.html.StoredText;
 import dev.minos.scenario.internal.result.FaultWindow;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
 
     /** The name of the anomaly and what happened. */
     public static Markup caption(Violation violation) {
-        String sentence = Formats.visible(violation.sentence(), 900);
+        String sentence = StoredText.sentence(violation.sentence(), 900);
         return Markup.of(
                 "{}<bdi>{}</bdi>",
                 Markup.when(
@@ -66,7 +67,7 @@ public record ViolationFigure(Run run, Violation violation, List<Operation> oper
                 .limit(MAX_EVIDENCE)
                 .forEach(fact -> items.add(Markup.of(
                         "<li><bdi>{}</bdi> <small>{}</small></li>",
-                        Formats.visible(fact.text(), 2000),
+                        StoredText.sentence(fact.text(), 2000),
                         indexes(fact))));
         if (facts.size() > MAX_EVIDENCE) {
             items.add(Markup.of("<li>and {} more</li>", Formats.count(facts.size() - MAX_EVIDENCE)));

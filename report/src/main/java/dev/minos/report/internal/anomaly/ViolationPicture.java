@@ -10,6 +10,7 @@ import dev.minos.history.Outcome;
 import dev.minos.report.internal.data.Violation;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.html.StoredText;
 import dev.minos.scenario.internal.result.FaultWindow;
 import dev.minos.scenario.internal.status.NodeSpan;
 import dev.minos.scenario.internal.status.NodeTrack;
@@ -126,7 +127,7 @@ final class ViolationPicture {
     }
 
     private double width(Operation op) {
-        return CHARACTER * Math.max(label(op).length(), note(op).length() * 0.95);
+        return CHARACTER * Math.max(StoredText.columns(label(op)), StoredText.columns(note(op)) * 0.95);
     }
 
     private double bottom() {
@@ -274,7 +275,7 @@ final class ViolationPicture {
                 : "";
         role = role.startsWith(repeated) ? role.substring(repeated.length()).strip() : role;
         if (!role.isEmpty()) {
-            parts.add(Formats.visible(role, 60));
+            parts.add(StoredText.sentence(role, 60));
         }
         if (op.node() != null) {
             parts.add(Formats.visible(op.node(), 20));
@@ -317,7 +318,7 @@ final class ViolationPicture {
                 number(STRIP - 4),
                 text,
                 Markup.when(
-                        to - from > CHARACTER * 0.92 * text.length() + 8,
+                        to - from > CHARACTER * 0.92 * StoredText.columns(text) + 8,
                         Markup.of(
                                 "<text class=\"role-label role-label-{}\" x=\"{}\" y=\"{}\">{}</text>",
                                 span.role(),

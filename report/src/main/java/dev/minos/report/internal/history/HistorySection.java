@@ -12,6 +12,7 @@ import dev.minos.report.internal.history.HistoryReport.CheckedHistory;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.html.StoredText;
 import dev.minos.report.internal.section.ChartData;
 import dev.minos.report.internal.section.MeasuresSection;
 import dev.minos.report.internal.section.VerdictMarkup;
@@ -51,7 +52,9 @@ final class HistorySection {
                 "{}<ul class=\"sentences\">{}</ul>{}",
                 Markup.when(
                         checked.isOfRun(),
-                        Markup.of("<p>{}</p>", Formats.visible(checked.verdict().sentence(), 900))),
+                        Markup.of(
+                                "<p><bdi>{}</bdi></p>",
+                                StoredText.sentence(checked.verdict().sentence(), 900))),
                 checked.verdict().modes().stream().map(this::verdict).toList(),
                 checked.warnings().stream()
                         .map(text -> Markup.of("<p class=\"warning\">Warning: {}</p>", Formats.visible(text, 600)))

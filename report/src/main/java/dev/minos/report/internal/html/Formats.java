@@ -1,6 +1,7 @@
 package dev.minos.report.internal.html;
 
 import dev.minos.checker.internal.text.Excerpts;
+import dev.minos.checker.internal.text.Phrases;
 import dev.minos.history.Operation;
 import dev.minos.history.Values;
 import dev.minos.scenario.Conclusion;
@@ -17,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class Formats {
     public static final int VALUE_LENGTH = 40;
 
+    private static final int KEY_LENGTH = 60;
+    private static final int KEY_START = 30;
+    private static final int KEY_END = 15;
+
     private Formats() {}
 
     /** A stored value: quoted text, shortened, with control and direction characters made visible. */
@@ -30,12 +35,12 @@ public final class Formats {
             return "nothing";
         }
         if (value instanceof Excerpts.Excerpt excerpt) {
-            return visible(excerpt.text(), excerpt.text().length());
+            return StoredText.label(excerpt.text(), excerpt.text().length());
         }
         int size =
                 value instanceof Collection<?> all ? all.size() : value instanceof Map<?, ?> all ? all.size() : limit;
         if (size < limit && Values.text(value).length() <= limit) {
-            return visible(Values.text(value), limit);
+            return StoredText.label(Values.text(value), limit);
         }
         if (value instanceof Collection<?> elements) {
             return value instanceof Set ? elements("#{", elements, "}", limit) : elements("[", elements, "]", limit);
@@ -44,9 +49,11 @@ public final class Formats {
             return elements("{", map.entrySet(), "}", limit);
         }
         if (value instanceof Map.Entry<?, ?> entry) {
-            return visible(String.valueOf(entry.getKey()), limit) + ": " + element(entry.getValue(), limit);
+            return StoredText.label(String.valueOf(entry.getKey()), limit) + ": " + element(entry.getValue(), limit);
         }
-        return value instanceof String text ? '"' + visible(text, limit) + '"' : visible(value.toString(), limit);
+        return value instanceof String text
+                ? '"' + StoredText.label(text, limit) + '"'
+                : visible(value.toString(), limit);
     }
 
     /** Where the values of these operations differ, if {@code limit} characters would not show it. */
@@ -73,9 +80,15 @@ public final class Formats {
         return element == null ? "null" : value(element, limit);
     }
 
-    /** Empty for an operation without a key. */
+    /** Empty for an operation without a key. A long key keeps its start and its end, and a hash stands for the rest. */
     public static String key(@Nullable Object key) {
-        return key == null ? "" : visible(key instanceof String text ? text : Values.text(key), VALUE_LENGTH);
+        String text = key == null ? "" : key instanceof String name ? name : Values.text(key);
+        if (text.codePointCount(0, text.length()) > KEY_LENGTH) {
+            text = text.substring(0, text.offsetByCodePoints(0, KEY_START)) + "…"
+                    + text.substring(text.offsetByCodePoints(text.length(), -KEY_END))
+                    + " (hash " + Integer.toHexString(text.hashCode()) + ")";
+        }
+        return StoredText.label(text, text.length());
     }
 
     /**
@@ -120,18 +133,7 @@ public final class Formats {
     }
 
     public static String duration(long nanos) {
-        double seconds = nanos / 1e9;
-        if (seconds >= 120) {
-            return Math.round(seconds) / 60 + " min " + Math.round(seconds) % 60 + " s";
-        }
-        if (seconds >= 1) {
-            return String.format(Locale.ROOT, seconds < 10 ? "%.1f s" : "%.0f s", seconds);
-        }
-        double millis = nanos / 1e6;
-        if (millis >= 1) {
-            return String.format(Locale.ROOT, millis < 10 ? "%.1f ms" : "%.0f ms", millis);
-        }
-        return nanos == 0 ? "0 ms" : String.format(Locale.ROOT, "%.0f µs", nanos / 1e3);
+        return Phrases.duration(nanos);
     }
 
     /** A moment of the run, as its charts show it. */

@@ -2,6 +2,7 @@ package dev.minos.report.internal.overview;
 
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
+import dev.minos.report.internal.html.StoredText;
 import dev.minos.report.internal.section.ModeComparison;
 import dev.minos.report.internal.section.RunOverview;
 import dev.minos.report.internal.section.VerdictMarkup;
@@ -116,7 +117,7 @@ public final class Summary {
     private String lossDetail() {
         return runs.size() > 1
                 ? heading()
-                : Formats.visible(
+                : StoredText.sentence(
                         runs.get(0)
                                 .judgement()
                                 .recorded()
@@ -138,7 +139,7 @@ public final class Summary {
             if (only.isAsExpected() || sentence.isEmpty()) {
                 return only.name() + (only.isAsExpected() ? " ended" : " did not end") + " as expected.";
             }
-            return Formats.visible(sentence, 2000);
+            return StoredText.sentence(sentence, 2000);
         }
         return unmet().isEmpty()
                 ? "All " + runs.size() + " scenarios ended as expected."
@@ -155,7 +156,7 @@ public final class Summary {
                         "<li><a href=\"#{}\">{}</a>: {}</li>",
                         run.anchor(),
                         run.name(),
-                        Formats.visible(run.judgement().sentence(), 400))));
+                        StoredText.sentence(run.judgement().sentence(), 400))));
         if (unmet().size() > MAX_NAMED) {
             reasons.add(Markup.of("<li><a href=\"#matrix\">{} more</a></li>", unmet().size() - MAX_NAMED));
         }

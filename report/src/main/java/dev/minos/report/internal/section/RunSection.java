@@ -9,6 +9,7 @@ import dev.minos.report.internal.data.Traffic;
 import dev.minos.report.internal.html.Formats;
 import dev.minos.report.internal.html.Markup;
 import dev.minos.report.internal.html.Page;
+import dev.minos.report.internal.html.StoredText;
 import dev.minos.report.internal.timeline.TimelineSection;
 import dev.minos.report.internal.timeline.Witnesses;
 import dev.minos.scenario.Conclusion;
@@ -92,7 +93,9 @@ public final class RunSection {
                 description(),
                 Markup.when(
                         !overview.isAsExpected(),
-                        Markup.of("<p>{}</p>", Formats.visible(run.judgement().sentence(), 600))),
+                        Markup.of(
+                                "<p><bdi>{}</bdi></p>",
+                                StoredText.sentence(run.judgement().sentence(), 600))),
                 overview.basis(),
                 VerdictMarkup.sentences(run.info(), run.judgement()),
                 NodesSection.of(run),

@@ -9,8 +9,8 @@ import dev.minos.scenario.internal.result.Judge;
 import dev.minos.scenario.internal.result.ModeStatus;
 import dev.minos.scenario.internal.result.RunInfo;
 import dev.minos.scenario.internal.result.RunVerdict;
+import dev.minos.scenario.internal.result.ViolationText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -70,8 +70,8 @@ public final class VerdictMarkup {
         return found
                 + (status.kind() == ModeStatus.Kind.NOT_SEEN ? " The expected violation was not found." : "")
                 + (mode.anomalies().isEmpty() ? "" : " Anomalies: " + anomalies(mode) + ".")
-                + details(mode)
-                + stale(mode);
+                + stale(mode)
+                + details(mode);
     }
 
     /** The names of a mode's anomalies, each once. */
@@ -144,21 +144,8 @@ public final class VerdictMarkup {
     }
 
     private static String stale(ModeResult mode) {
-        ModeResult.StaleReads stale = mode.staleness();
-        if (stale == null || stale.reads() == 0) {
-            return "";
-        }
-        if (stale.stale() == 0) {
-            return " None of " + Formats.count(stale.reads(), "read") + " was stale.";
-        }
-        return String.format(
-                Locale.ROOT,
-                " %s of %s %s stale, by up to %s and %s.",
-                Formats.count(stale.stale()),
-                Formats.count(stale.reads(), "read"),
-                stale.stale() == 1 ? "was" : "were",
-                Formats.duration((long) (stale.maxMillis() * 1e6)),
-                Formats.count(stale.maxVersions(), "version"));
+        String sentence = ViolationText.staleReads(mode);
+        return sentence.isEmpty() ? "" : " " + sentence;
     }
 
     public static String lost(long writes) {

@@ -176,7 +176,7 @@ public final class TimelineSection {
                 key.key(), name, key.total(), key.before(), key.operations().size());
     }
 
-    /** Different keys get different names, also {@code 1} and {@code "1"}, or long keys that begin alike. */
+    /** Different keys get different names, also {@code 1} and {@code "1"}. */
     private String name(@Nullable Object key) {
         return keyNames.computeIfAbsent(key, unnamed -> unique(Formats.key(unnamed)));
     }

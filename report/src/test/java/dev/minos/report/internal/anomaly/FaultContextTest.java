@@ -46,7 +46,7 @@ final class FaultContextTest {
     @Test
     void aFaultOfTheLinkBetweenTheTwoIsNamed() {
         String cause = cause(fault("cut n1>n2", 5, 25, List.of("n1>n2"), List.of()), onNode("pause n3", 15, 25));
-        assertTrue(cause.contains("served by n2, 15 s after “cut n1>n2” took effect"), cause);
+        assertTrue(cause.contains("served by n2, 15.0 s after “cut n1>n2” took effect"), cause);
     }
 
     @Test
