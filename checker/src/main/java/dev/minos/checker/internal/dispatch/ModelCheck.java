@@ -55,6 +55,8 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
     private static final long STEPS = 200_000;
     /** The search explains a shorter counter history better than the bounds do. */
     private static final int LONG_COUNTER = 64;
+    /** Up to this size the search may find a minimal proof for a queue with repeated elements. */
+    private static final int SHORT_QUEUE = 40;
     /** Up to this size the search is quick, and its counterexample shows the source of every read. */
     private static final int FEW_TRANSACTIONS = 16;
 
@@ -234,6 +236,13 @@ public record ModelCheck<S>(History history, Partition partition, Model<S> model
             }
             if (finding.is(Answer.YES)) {
                 return linearizable(MONITOR, finding, monitors.holds(finding.order()));
+            }
+            if (!monitors.explainsByProof() && whole.size() <= SHORT_QUEUE) {
+                try {
+                    return search(Effort.LITTLE);
+                } catch (SearchBudget.Exceeded spent) {
+                    // The monitor's verdict stands.
+                }
             }
             return violated(MONITOR, finding, monitors.explain(finding, this::recordedAt, startMinimizing()));
         }

@@ -89,12 +89,12 @@ public final class Drains {
             if (operation.f().equals(DRAIN) && operation.outcome() == Outcome.INFO) {
                 // Any number of dequeues at any later time. Those of the first such drain cover all later ones.
                 for (; unaccounted > 0; unaccounted--) {
-                    split.add(part(operation, DEQUEUE, null));
+                    split.add(dequeue(operation, null));
                 }
             } else if (operation.f().equals(DRAIN) && overlaps) {
                 Collection<?> result = elements(operation);
                 for (int number = 0; number <= result.size(); number++) {
-                    split.add(part(operation, DRAIN, new Step(operation.invoked(), number, result)));
+                    split.add(part(operation, DRAIN, new Step(operation.invoked(), number, result), null));
                 }
             } else {
                 split.add(operation);
@@ -119,7 +119,12 @@ public final class Drains {
         return operation.result() == null ? 0 : -1;
     }
 
-    private static Operation part(Operation drain, String f, @Nullable Object argument) {
+    /** One dequeue of a drain, or of any other consumer. */
+    public static Operation dequeue(Operation drain, @Nullable Object result) {
+        return part(drain, DEQUEUE, null, result);
+    }
+
+    private static Operation part(Operation drain, String f, @Nullable Object argument, @Nullable Object result) {
         return new Operation(
                 drain.index(),
                 drain.process(),
@@ -127,7 +132,7 @@ public final class Drains {
                 drain.key(),
                 argument,
                 null,
-                null,
+                result,
                 drain.outcome(),
                 drain.mode(),
                 drain.node(),

@@ -107,6 +107,11 @@ public final class Monitors {
         return all.toArray();
     }
 
+    /** After NO: false if the counterexample would only show where the monitor's own search ended. */
+    public boolean explainsByProof() {
+        return !(monitor instanceof QueueMonitor) || monitor.projects();
+    }
+
     /** True if {@code order} is a linearization. */
     public boolean holds(int[] order) {
         return Replay.holds(subject, order);

@@ -3,6 +3,7 @@ package dev.minos.checker.internal.monitor;
 import dev.minos.checker.internal.generic.ModelHistory;
 import dev.minos.checker.internal.model.Drains;
 import dev.minos.checker.internal.model.Responses;
+import dev.minos.checker.internal.monitor.QueueLanes.Move;
 import dev.minos.checker.internal.normal.Finding;
 import dev.minos.checker.internal.order.IntList;
 import dev.minos.checker.internal.text.Phrases;
@@ -21,8 +22,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the histories of a FIFO queue whose dequeued elements are distinct, with empty dequeues, drains and
- * indeterminate operations. Repeated elements are left out, and then only a violation counts.
+ * Decides the histories of a FIFO queue, with empty dequeues, drains and indeterminate operations. Repeated elements are
+ * first left out; if the others have an order, {@link RepeatedElements} decides.
  *
  * <p>An element that is never returned stays, or an optional dequeue takes it. If such a u is ahead of v but its
  * enqueue completes later, u can move directly behind v: optional dequeues have no deadline, and the queue is non-empty
@@ -41,6 +42,7 @@ final class QueueMonitor implements Monitor {
     private final @Nullable QueueItem[] moved;
 
     private boolean isRelaxed;
+    private @Nullable RepeatedElements repeated;
     private @Nullable Violation violation;
     private int[] blame = {};
 
@@ -70,9 +72,39 @@ final class QueueMonitor implements Monitor {
                     .toArray();
             return Finding.no(Phrases.NO_ORDER, blame);
         }
-        return isRelaxed
-                ? Finding.unknown("a dequeued element was enqueued more than once")
-                : Finding.yes(schedule(order));
+        return isRelaxed ? decideRepeated() : Finding.yes(schedule(order));
+    }
+
+    private Finding decideRepeated() {
+        if (byValue.containsKey(null)) {
+            return Finding.unknown("a null element cannot be told from an empty queue");
+        }
+        List<Move> dequeues = new ArrayList<>();
+        for (int op = 0; op < h.size(); op++) {
+            Collection<?> drained = drained(op);
+            if (drained instanceof Set && drained.size() > 1) {
+                return Finding.unknown("a drain returned repeated elements in no order");
+            } else if (drained != null) {
+                for (Object value : drained) {
+                    dequeues.add(move(op, value, true));
+                }
+                dequeues.add(move(op, null, true));
+            } else if (subject.operation(op).f().equals("dequeue")) {
+                dequeues.add(move(op, h.required(op) ? subject.operation(op).result() : null, false));
+            }
+        }
+        List<Move> enqueues = elements.stream()
+                .map(element -> element.enqueue == NONE
+                        ? new Move(NONE, element.value, element.enterFrom, element.enterFrom, false)
+                        : move(element.enqueue, element.value, false))
+                .toList();
+        repeated = new RepeatedElements(subject, enqueues, dequeues);
+        List<QueueItem> order = repeated.order();
+        return order == null ? Finding.no(Phrases.NO_ORDER) : Finding.yes(schedule(order));
+    }
+
+    private Move move(int op, @Nullable Object value, boolean isOfDrain) {
+        return new Move(op, value, h.begun[op], h.completed[op], isOfDrain);
     }
 
     private void collectElements() {
@@ -243,12 +275,15 @@ final class QueueMonitor implements Monitor {
 
     @Override
     public Violation violation(Subject recorded) {
+        if (repeated != null) {
+            return repeated.violation();
+        }
         return violation != null ? violation : QueueSentences.violation(subject, items, blame[blame.length - 1]);
     }
 
     /** After NO: true if the elements have no order, false if one of them is wrong by itself. */
     boolean isOfOrder() {
-        return violation == null;
+        return violation == null && repeated == null;
     }
 
     /** Why no indeterminate dequeue can have taken the missing element that {@code found} rests on. */
@@ -270,7 +305,7 @@ final class QueueMonitor implements Monitor {
 
     @Override
     public boolean projects() {
-        return true;
+        return repeated == null;
     }
 
     @Override

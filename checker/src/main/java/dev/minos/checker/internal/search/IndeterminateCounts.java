@@ -45,7 +45,7 @@ public final class IndeterminateCounts {
     }
 
     /** Whether {@code number} has used no more of any class than {@code other}. */
-    boolean noMore(int number, int other) {
+    public boolean noMore(int number, int other) {
         if (number == other) {
             return true;
         }
