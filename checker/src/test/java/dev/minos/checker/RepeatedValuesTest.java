@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.minos.checker.Counterexample.Kind;
 import dev.minos.history.History;
+import dev.minos.history.HistoryBuilder;
 import java.time.Duration;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +33,44 @@ final class RepeatedValuesTest {
             assertEquals(2, found.operations().size(), found::sentence);
             assertEquals(Kind.LOST_WRITE, found.kind());
         }
+    }
+
+    /** Writes and compare-and-sets of five values by one client at a time; one in a hundred is indeterminate. */
+    private static HistoryBuilder updates() {
+        HistoryBuilder history = History.builder().invoke(0, "write", "k", 0L).ok(0);
+        Random random = new Random(1);
+        long state = 0;
+        for (int process = 1; process < 5_000; process++) {
+            long next = (state + 1 + random.nextInt(4)) % 5;
+            if (random.nextBoolean()) {
+                history.invoke(process, "write", "k", next);
+            } else {
+                history.invokeCas(process, "k", state, next);
+            }
+            state = next;
+            history = process % 100 == 1 ? history.info(process) : history.ok(process);
+        }
+        return history;
+    }
+
+    @Test
+    void indeterminateCompareAndSetsDoNotKeepThePastInAProof() {
+        Counterexample lost =
+                violated(updates().invoke(0, "read", "k").ok(0, null).build());
+        assertEquals(2, lost.operations().size(), lost::sentence);
+        HistoryBuilder flipped = updates()
+                .invoke(0, "write", "k", 7L)
+                .ok(0)
+                .invoke(0, "write", "k", 8L)
+                .ok(0);
+        flipped.invoke(2, "write", "k", 7L)
+                .invoke(0, "read", "k")
+                .ok(0, 7L)
+                .invoke(0, "read", "k")
+                .ok(0, 8L)
+                .ok(2);
+        Counterexample stale = violated(flipped.build());
+        assertEquals(4, stale.operations().size(), stale::sentence);
     }
 
     @Test

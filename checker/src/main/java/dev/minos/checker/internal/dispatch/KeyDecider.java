@@ -5,6 +5,7 @@ import dev.minos.checker.Limit;
 import dev.minos.checker.internal.budget.SearchBudget;
 import dev.minos.checker.internal.minimize.Minimizer;
 import dev.minos.checker.internal.minimize.NearbyObservations;
+import dev.minos.checker.internal.minimize.RecentPart;
 import dev.minos.checker.internal.minimize.ShrinkSteps;
 import dev.minos.checker.internal.minimize.SubHistory;
 import dev.minos.checker.internal.normal.Finding;
@@ -22,7 +23,6 @@ import dev.minos.checker.internal.zones.Zones;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -121,7 +121,7 @@ public record KeyDecider(KeyHistory history, SearchBudget budget) {
      */
     private Decided search(int[] guide, Effort effort) {
         SearchBudget little = budget.withSteps(STEPS + STEPS_PER_OPERATION * history.size);
-        Finding found = firstOf(() -> GuidedSearch.decide(history, guide, little), () -> beam(0));
+        Finding found = firstOf(() -> GuidedSearch.decide(history, guide, little, this::isViolatedNear), () -> beam(0));
         if (found.is(Answer.UNKNOWN) && effort == Effort.ALL) {
             found = firstOf(
                     () -> beam(1),
@@ -140,12 +140,17 @@ public record KeyDecider(KeyHistory history, SearchBudget budget) {
 
     /** A beam gets stuck where it was unlucky, or where the history is violated: a few observations may prove that. */
     private Finding suspect(Finding stuck) {
-        Predicate<SubHistory> violated = part -> {
-            ShrinkSteps.tidy(part);
-            return refuteShort(part.narrowed().whole(), budget).is(Answer.NO);
-        };
         NearbyObservations suspects = new NearbyObservations(SubHistory.all(history), stuck.blame());
-        return suspects.first(1, SHORT, violated) == null ? stuck : Finding.no(Phrases.NO_ORDER, stuck.blame());
+        return suspects.first(1, SHORT, this::isViolated) == null ? stuck : Finding.no(Phrases.NO_ORDER, stuck.blame());
+    }
+
+    private boolean isViolatedNear(int moment) {
+        return history.size > SHORT && RecentPart.any(SubHistory.all(history), moment, this::isViolated);
+    }
+
+    private boolean isViolated(SubHistory part) {
+        ShrinkSteps.tidy(part);
+        return refuteShort(part.narrowed().whole(), budget).is(Answer.NO);
     }
 
     /** The first answer of searches of which each may give up; or why the last one did. */

@@ -20,6 +20,9 @@ public final class Minimizer {
     /** From so many on it is worth knowing first that the part up to the blamed one is violated. */
     private static final int MANY = 512;
 
+    /** A shorter history is minimized from its beginning. */
+    private static final int LONG = 64;
+
     private final Function<KeyHistory, Answer> judge;
     private SubHistory best;
     /** Whether a part was met, since this was last asked, of which nobody knows. */
@@ -63,7 +66,7 @@ public final class Minimizer {
 
     private void minimize(int[] blame) {
         SubHistory whole = best;
-        boolean found = blame.length > 1 && relaxAllBut(whole, blame);
+        boolean found = (blame.length > 1 && relaxAllBut(whole, blame)) || recent(blame);
         if (!found && !near(whole, blame) && best == whole && !relaxAllBut(whole, blame)) {
             shortestPrefix(whole);
             relaxAllBut(best, blame);
@@ -74,8 +77,26 @@ public final class Minimizer {
             undecided = false;
             smaller = relaxAny(true);
             smaller |= dropOld();
+            smaller |= relaxGuarded();
             smaller |= relaxAny(false);
         }
+    }
+
+    /** Keeps only what happened shortly before the first blamed operation, if the history is long and that is enough. */
+    private boolean recent(int[] blame) {
+        KeyHistory h = best.whole();
+        return h.size > LONG
+                && blame.length > 0
+                && h.required(blame[0])
+                && RecentPart.any(best, h.completed[blame[0]], this::adopt);
+    }
+
+    /** A CAS that stays keeps every possible writer of what it expects, and theirs. So a proof by blind writes is tried first. */
+    private boolean relaxGuarded() {
+        int[] guarded = Arrays.stream(best.kept(false))
+                .filter(op -> best.whole().guard[op] != KeyHistory.ANY)
+                .toArray();
+        return guarded.length > 0 && relax(guarded, 0, guarded.length);
     }
 
     /** All old writes at once; or, of not too many, as many at once as leave a violation. */

@@ -7,6 +7,7 @@ import dev.minos.checker.internal.order.OrderCheck;
 import dev.minos.checker.internal.text.Phrases;
 import java.util.Arrays;
 import java.util.PriorityQueue;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,9 @@ public final class GuidedSearch {
 
     /** Within so many times the patience of the last event, nothing is worth saving. */
     private static final int NEAR_THE_END = 2;
+
+    /** After so many steps without progress, a violation is more likely than a wrong choice. */
+    private static final int STALLED = 5_000;
 
     /** Memory is reserved for so many postponed configurations at a time. */
     private static final int POSTPONED_BATCH = 256;
@@ -79,6 +83,9 @@ public final class GuidedSearch {
     private int postponedReserved;
 
     private int furthest = -1;
+    private long stepsSinceProgress;
+    /** Doubles each time, since asking takes a pass over the history. */
+    private long stalledAfter = STALLED;
 
     /** For how many candidates on the stack memory is reserved. */
     private long candidatesReserved = 64;
@@ -107,12 +114,20 @@ public final class GuidedSearch {
         return decide(history, guide, PATIENCE, budget);
     }
 
+    /** The same, but asks {@code isViolatedBy} about each moment that the search cannot pass for a while. */
+    public static Finding decide(KeyHistory history, int[] guide, SearchBudget budget, IntPredicate isViolatedBy) {
+        return new GuidedSearch(history, guide, PATIENCE, budget).decide(history, isViolatedBy);
+    }
+
     /** The answer is the same with any patience. */
     static Finding decide(KeyHistory history, int[] guide, int patience, SearchBudget budget) {
-        GuidedSearch search = new GuidedSearch(history, guide, patience, budget);
-        int[] mutators = search.search();
+        return new GuidedSearch(history, guide, patience, budget).decide(history, moment -> false);
+    }
+
+    private Finding decide(KeyHistory history, IntPredicate isViolatedBy) {
+        int[] mutators = search(isViolatedBy);
         if (mutators == null) {
-            return Finding.no(Phrases.NO_ORDER, search.blame());
+            return Finding.no(Phrases.NO_ORDER, blame());
         }
         Finding checked = OrderCheck.check(history, mutators);
         if (!checked.is(Finding.Answer.YES)) {
@@ -127,7 +142,7 @@ public final class GuidedSearch {
     }
 
     /** The mutators in order, or null if there is no linearization. */
-    private int @Nullable [] search() {
+    private int @Nullable [] search(IntPredicate isViolatedBy) {
         if (settle(0, h.initial, 0)) {
             return order(UndoLog.START);
         }
@@ -138,6 +153,8 @@ public final class GuidedSearch {
                 candidates.shrink(firstCandidate[--depth]);
             } else if (isPostponedDue()) {
                 resume(postponed.remove());
+            } else if (isStalled() && isViolatedBy.test(furthest)) {
+                return null;
             } else {
                 budget.step();
                 visited.read(configuration[top], record);
@@ -154,6 +171,12 @@ public final class GuidedSearch {
             }
         }
         return null;
+    }
+
+    private boolean isStalled() {
+        boolean isStalled = ++stepsSinceProgress > stalledAfter;
+        stalledAfter *= isStalled ? 2 : 1;
+        return isStalled;
     }
 
     private int extend(int tail, int op, int moment) {
@@ -215,6 +238,7 @@ public final class GuidedSearch {
             }
             at++;
         }
+        stepsSinceProgress = at > furthest ? 0 : stepsSinceProgress;
         furthest = Math.max(furthest, Math.min(at, h.events.length - 1));
         record[0] = (long) at << 32 | state;
         record[1] = at > from && used != 0 ? lastUse.withoutDead(usage, used, at) : used;
