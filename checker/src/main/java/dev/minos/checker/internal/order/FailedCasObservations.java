@@ -14,6 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Negative observations, "the state was not x", of which most are decided by counting: they hold in every
  * linearization, and the guard can go, or in none (docs/design/checker.md, "Refusals"). Near-linear.
+ *
+ * <p>A mismatch y with the guard "differs from e" always holds if {@code U < M}. M is the latest invocation among
+ * required mutators that precede y. U is the latest time at which a writer of e, invoked before y completed, can
+ * take effect: its completion or, for a value written once, the first completion of an operation that saw it. The
+ * mutator invoked at M then falls between every such writer and y, and the guard is dropped.
+ *
+ * <p>It never holds if e is written once, is neither absent nor initial, and either operations before and after y
+ * both prove e, or e's writer precedes y and no other mutator can fall between them.
  */
 public final class FailedCasObservations {
     private final KeyHistory h;

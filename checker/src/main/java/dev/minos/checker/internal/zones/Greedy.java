@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the items between the forward blocks. All that matters of the state is one bit, "absent now?", and the rule
- * is: do nothing before a deadline or a forward block forces it, and then take what is due first. docs/design/checker.md
- * proves that this finds a schedule whenever there is one. One sweep over the moments; only deletes and creates pass
- * through heaps.
+ * is: do nothing before a deadline or a forward block forces it, and then take what is due first. The package
+ * comment has the rules, and proves that they find a schedule whenever there is one. One sweep over the moments; only
+ * deletes and creates pass through heaps.
  */
 final class Greedy {
     private final ZoneBlocks blocks;

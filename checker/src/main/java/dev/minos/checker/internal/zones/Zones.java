@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * compare-and-sets, operations that may or may not have happened, and one value, "absent", that recurs as often as it
  * likes. Exact when every needed value has one possible writer and no refusal and no indeterminate conditional delete
  * is left undecided; otherwise it may still prove NO (by relaxing those) or YES (its order passes the check), and says
- * UNKNOWN when neither works. docs/design/checker.md explains and proves it.
+ * UNKNOWN when neither works. docs/design/checker.md explains it.
  */
 public final class Zones {
     private final KeyHistory original;
